@@ -54,7 +54,7 @@ impl Run {
         let recorded = !bare.unwrap_or(false);
         let options = Options { trace: recorded, properties: recorded };
         let scenario = Scenario::try_from_json(scenario).map_err(js_error)?;
-        let session = Session::try_with(scenario, Vec::new(), options);
+        let session = Session::with(scenario, Vec::new(), options);
         session.map(|session| Run { session }).map_err(js_error)
     }
 
@@ -64,8 +64,8 @@ impl Run {
         #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] link: &JsValue,
     ) -> Result<Run, JsError> {
         let link = runs::resolve(read_text(link, "open expects the text of a link")?).map_err(js_error)?;
-        let (recording, _) = link::try_decode(&link).map_err(js_error)?;
-        Session::try_open(recording).map(|session| Run { session }).map_err(js_error)
+        let (recording, _) = link::decode(&link).map_err(js_error)?;
+        Session::open(recording).map(|session| Run { session }).map_err(js_error)
     }
 
     /// Advances by `count` events, by default one. Returns how many were executed, which is fewer if the run ends.
@@ -98,7 +98,7 @@ impl Run {
         #[wasm_bindgen(unchecked_param_type = "Input<Condition>")] condition: &JsValue,
     ) -> Result<bool, JsError> {
         let condition = read_text_or_json(condition, "runUntil expects a condition as an object")?;
-        let condition = Condition::try_from_json(&condition, self.session.scenario().nodes).map_err(js_error)?;
+        let condition = Condition::from_json(&condition, self.session.scenario().nodes).map_err(js_error)?;
         Ok(self.session.run_until(condition))
     }
 
@@ -110,7 +110,7 @@ impl Run {
     ) -> Result<bool, JsError> {
         let intervention = read_text_or_json(intervention, "intervene expects an intervention as an object")?;
         let manual = self.session.world().network().manual();
-        let action = Action::try_from_json(&intervention, self.session.scenario(), manual).map_err(js_error)?;
+        let action = Action::from_json(&intervention, self.session.scenario(), manual).map_err(js_error)?;
         Ok(self.session.act(action))
     }
 
@@ -261,7 +261,7 @@ fn read_text(value: &JsValue, type_error: &str) -> Result<String, JsError> {
         None if is_binary(value) => Uint8Array::new(value).to_vec(),
         None => return Err(JsError::new(type_error)),
     };
-    input::try_text(&bytes).map(Cow::into_owned).map_err(js_error)
+    input::text(&bytes).map(Cow::into_owned).map_err(js_error)
 }
 
 fn is_binary(value: &JsValue) -> bool {

@@ -136,9 +136,9 @@ fn released_addresses_keep_their_meaning() {
     assert_eq!(destination("?view=embed&amp;lesson=zab&amp;step=3"), Destination::Lesson(text("zab"), 2));
     let released = destination("?lesson=paxos&step=3");
     assert_eq!(released, Destination::ReleasedStep(text("paxos"), 2));
-    let shipped = Lesson::try_from_json(include_str!("../../www/lessons/paxos.json")).unwrap();
+    let shipped = Lesson::from_json(include_str!("../../www/lessons/paxos.json")).unwrap();
     assert_eq!([shipped.steps.len(), 5].map(|count| released.renumbered_step(count)), [Some(("paxos", 4)), None]);
-    let networks = Lesson::try_from_json(include_str!("../../www/lessons/three-networks.json")).unwrap();
+    let networks = Lesson::from_json(include_str!("../../www/lessons/three-networks.json")).unwrap();
     let today =
         |step| destination(&format!("?lesson=three-networks&step={step}")).renumbered_step(networks.steps.len());
     assert_eq!(

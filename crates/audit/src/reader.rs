@@ -177,7 +177,7 @@ impl Reader {
         if input::has_plain_lines(bytes) {
             self.read_lines(bytes)?;
         } else {
-            self.read_lines(input::try_text(bytes)?.as_bytes())?;
+            self.read_lines(input::text(bytes)?.as_bytes())?;
         }
         self.end_file()
     }
@@ -206,7 +206,7 @@ impl Reader {
             return Err(ReadErrorKind::TooManyBytes { limit: MAX_BYTES });
         }
         for line in bytes.split_inclusive(|byte| *byte == b'\n') {
-            let decoded = std::str::from_utf8(line).map(Into::into).or_else(|_| input::try_text(line));
+            let decoded = std::str::from_utf8(line).map(Into::into).or_else(|_| input::text(line));
             let text = decoded.unwrap_or_else(|_| String::from_utf8_lossy(line));
             for line in text.trim_end().split('\r') {
                 self.file.line += 1;

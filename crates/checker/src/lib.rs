@@ -15,5 +15,4 @@
 #![deny(clippy::float_arithmetic)]
 
 pub mod checker;
-mod released;
 pub mod swarm;

@@ -39,7 +39,7 @@ pub struct Source {
 impl Source {
     /// Reads the recording, and prints any warning about it.
     pub fn recording(&self) -> Result<Recording> {
-        let (recording, warning) = Recording::try_from_file(resolve_source(&self.source)?.as_bytes())?;
+        let (recording, warning) = Recording::from_file(resolve_source(&self.source)?.as_bytes())?;
         warning.into_iter().for_each(notice);
         Ok(recording)
     }
@@ -52,7 +52,7 @@ impl Source {
 
 /// Replays a recording up to its cursor. Fails if the simulation rejects one of its steps.
 pub fn replay(recording: Recording) -> Result<Session> {
-    let session = Session::try_open(recording)?;
+    let session = Session::open(recording)?;
     match session.world().ended() {
         Some(EndReason::Refused(message)) => bail!("{message}"),
         _ => Ok(session),
@@ -101,7 +101,7 @@ pub fn read_bytes(path: &str, max_bytes: usize) -> Result<Vec<u8>> {
 /// Reads a text file, or standard input, of at most `max_bytes` bytes, in any encoding that the engine knows.
 pub fn read_text(path: &str, max_bytes: usize) -> Result<String> {
     let bytes = read_bytes(path, max_bytes)?;
-    let text = consensus_engine::input::try_text(&bytes).prefix_error(display_name(path))?;
+    let text = consensus_engine::input::text(&bytes).prefix_error(display_name(path))?;
     Ok(text.into_owned())
 }
 
@@ -121,7 +121,7 @@ pub fn read_referenced_file(path: &str, location: &Place) -> Result<Option<Strin
 /// Reads a lecturer's homework file, and the files that it refers to.
 pub fn read_homework(path: &str) -> Result<homework::Source> {
     let text = read_text(path, bounds::FILE_BYTES)?;
-    homework::Source::try_find(&text, &|location| read_referenced_file(path, location)).prefix_error(display_name(path))
+    homework::Source::find(&text, &|location| read_referenced_file(path, location)).prefix_error(display_name(path))
 }
 
 /// Resolves a [`Source`] argument to the text of a scenario or a link. A file takes precedence over a shipped scenario.
@@ -133,7 +133,7 @@ pub fn resolve_source(source: &str) -> Result<String> {
         }
         if source.contains("#v") {
             // This looks like a damaged link. Decode it to get a specific error.
-            link::try_decode(source)?;
+            link::decode(source)?;
         }
         if source.contains("://") {
             bail!("the address has no run in it");

@@ -35,7 +35,7 @@ fn bench_event_rate(name: &str, scenario: &Scenario, options: Options) {
     let mut best = 0;
     let mut events = 0;
     for _ in 0..3 {
-        let mut session = Session::try_with(scenario.clone(), Vec::new(), options).expect("a session");
+        let mut session = Session::with(scenario.clone(), Vec::new(), options).expect("a session");
         let start = Instant::now();
         session.run();
         events = session.world().events();

@@ -58,7 +58,7 @@ pub fn protocols() -> impl Iterator<Item = &'static AnyProtocol> {
 
 /// Converts `scenario` to the correct variant of `protocol`, keeping the settings that this protocol also accepts.
 /// Fails if the script names a message or a timer, because those are specific to one protocol.
-pub fn try_on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
+pub fn on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
     for (index, step) in scenario.script.iter().enumerate() {
         if is_protocol_specific(&step.verb) && protocol != scenario.protocol {
             return Err(ComparisonError::ProtocolSpecificStep { index, protocol: scenario.protocol.id });
@@ -85,7 +85,7 @@ fn accepts_value(setting: &Setting, value: SettingValue) -> bool {
 /// seeds. If the user crashed the leader and never restarted it, the script crashes whichever node leads at the time.
 ///
 /// Grades depend on this conversion, so it fails unless the script reproduces the recording exactly.
-pub fn try_with_faults(recording: Recording) -> Result<Scenario, ComparisonError> {
+pub fn with_faults(recording: Recording) -> Result<Scenario, ComparisonError> {
     let mut world = Session::initial_world(recording.clone())?;
     let mut changed = recording.clone();
     for intervention in &mut changed.interventions {
@@ -107,7 +107,7 @@ pub fn try_with_faults(recording: Recording) -> Result<Scenario, ComparisonError
     // time, stop verifying one second after the last intervention.
     let verify_until = (world.now() + 1_000_000).next_multiple_of(1000);
     changed.scenario.stop.at_us = recording.scenario.stop.at_us.map(|at| at.min(verify_until));
-    let mut scenario = Scenario { stop: recording.scenario.stop, ..Session::try_as_scenario(changed)? };
+    let mut scenario = Scenario { stop: recording.scenario.stop, ..Session::as_scenario(changed)? };
     // With different delays a step may not apply: for example, there may be no leader to crash.
     scenario.script.iter_mut().for_each(|step| step.optional = true);
     Ok(scenario)
@@ -123,9 +123,9 @@ pub fn standstill(world: &World) -> u64 {
 }
 
 /// Runs `scenario` on `protocol` to its end.
-pub fn try_run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Session, ComparisonError> {
-    let converted = try_on_protocol(scenario, protocol)?;
-    Ok(Session::try_open(Recording::new(converted))?)
+pub fn run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Session, ComparisonError> {
+    let converted = on_protocol(scenario, protocol)?;
+    Ok(Session::open(Recording::new(converted))?)
 }
 
 impl ProtocolResult {
@@ -209,19 +209,4 @@ Leader's crash to next commit | Promises broken |
 |---|---|---|---|---|---|---|---|
 ";
     rows.iter().fold(HEADER.to_owned(), |table, row| table + &row.markdown_row())
-}
-
-/// Like [`try_on_protocol`], but returns the error as text.
-pub fn on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
-    try_on_protocol(scenario, protocol).map_err(|error| error.to_string())
-}
-
-/// Like [`try_with_faults`], but returns the error as text.
-pub fn with_faults(recording: Recording) -> Result<Scenario, String> {
-    try_with_faults(recording).map_err(|error| error.to_string())
-}
-
-/// Like [`try_run`], but returns the error as text.
-pub fn run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Session, String> {
-    try_run(scenario, protocol).map_err(|error| error.to_string())
 }

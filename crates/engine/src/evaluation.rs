@@ -23,9 +23,6 @@ mod searched;
 pub use describe::actual;
 pub use interval::{Interval, Stretches};
 
-/// The former name of [`Interval`].
-pub use Interval as Stretch;
-
 use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 use consensus_simulation::diagnosis::{diagnose, stall};
 use consensus_simulation::scenario::condition::{Condition, List, Lists, NodeState, Quantity, Time, Which};
@@ -44,7 +41,7 @@ pub fn is_unknown(condition: &Condition, world: &World) -> bool {
 
 /// Returns the event count at which `condition` last became true, or `None` if it is false in `world`.
 pub fn since(condition: &Condition, world: &World) -> Option<u32> {
-    let mut past = world.try_at_start().ok()?;
+    let mut past = world.at_start().ok()?;
     let mut evaluation = Evaluation::before(condition.clone(), &past);
     let mut since = None;
     loop {
@@ -64,9 +61,6 @@ pub fn longest_interval(condition: &Condition, world: &World) -> Option<Interval
     // `to_lasting` made the root a temporal condition, so the root owns the first window.
     evaluation.windows[0].stretches.longest
 }
-
-/// The former name of [`longest_interval`].
-pub use longest_interval as longest_stretch;
 
 /// Executes events until `condition` holds, or none if it already does. Returns false if the run ends first.
 pub fn run_until(condition: Condition, world: &mut World) -> bool {
@@ -129,7 +123,7 @@ impl Evaluation {
         let nested_at_ms_times = find_nested_at_ms_times(&condition);
         let mut evaluation =
             Evaluation { condition, windows: Vec::new(), crashes: CrashCounter::default(), nested_at_ms_times };
-        if needs_history && let Ok(mut past) = world.try_at_start() {
+        if needs_history && let Ok(mut past) = world.at_start() {
             while past.events() < world.events() {
                 evaluation.observe(&past);
                 if !past.step() {

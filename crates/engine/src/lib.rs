@@ -137,9 +137,3 @@ pub use {
     consensus_protocols::{fingerprint, persistent_map, persistent_vec, protocols},
     consensus_simulation::{diagnosis, input},
 };
-
-/// An alias of `comparison`, kept for backward compatibility.
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod storm {
-    pub use crate::comparison::{ProtocolResult as StormResult, *};
-}

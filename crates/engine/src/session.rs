@@ -37,13 +37,13 @@ pub struct Session {
 impl Session {
     /// Creates a session for `scenario`, positioned before its first event.
     pub fn try_new(scenario: Scenario) -> Result<Session, SettingsError> {
-        Session::try_with(scenario, Vec::new(), Options::default())
+        Session::with(scenario, Vec::new(), Options::default())
     }
 
     /// Replays a recording up to its cursor, or to the end of the run if it has none.
-    pub fn try_open(recording: Recording) -> Result<Session, SettingsError> {
+    pub fn open(recording: Recording) -> Result<Session, SettingsError> {
         let Recording { scenario, interventions, cursor, .. } = recording;
-        let mut session = Session::try_with(scenario, interventions, Options::default())?;
+        let mut session = Session::with(scenario, interventions, Options::default())?;
         match cursor {
             Some(event) => session.seek(event.min(u64::from(u32::MAX)) as u32),
             None => session.run(),
@@ -54,13 +54,13 @@ impl Session {
     /// Returns the world of a recording before its first event. It plays forward only, and needs much less memory than
     /// a session.
     pub fn initial_world(recording: Recording) -> Result<World, SettingsError> {
-        let session = Session::try_with(recording.scenario, recording.interventions, Options::default())?;
+        let session = Session::with(recording.scenario, recording.interventions, Options::default())?;
         Ok(session.world().clone())
     }
 
     /// Creates a session that will replay `interventions`, positioned before its first event. `options` select whether
     /// it records a trace and checks properties.
-    pub fn try_with(
+    pub fn with(
         scenario: Scenario,
         interventions: Vec<Intervention>,
         options: Options,
@@ -69,13 +69,7 @@ impl Session {
         let adversary = adversarial.then(|| Rc::new(FlpAdversary::new(&scenario)) as Rc<dyn Adversary>);
         Ok(Session {
             stall_watch: RefCell::default(),
-            timeline: Timeline::try_new(
-                Arc::new(scenario),
-                interventions,
-                options,
-                adversary,
-                Some(evaluation::holds),
-            )?,
+            timeline: Timeline::new(Arc::new(scenario), interventions, options, adversary, Some(evaluation::holds))?,
         })
     }
 

@@ -147,7 +147,7 @@ mod tests {
     fn pictures() -> Vec<(&'static str, Rc<Thumbnail>)> {
         let entries = library::GROUPS.iter().flat_map(|group| group.pictures);
         let scenarios = entries.clone().map(|(stem, ms)| {
-            let scenario = library::find(stem).expect(stem).scenario().expect(stem);
+            let scenario = library::find(stem).expect(stem).try_scenario().expect(stem);
             (scenario, ms * 1000)
         });
         let mut pictures = Pictures::new(scenarios.collect());
@@ -193,7 +193,7 @@ mod tests {
     fn no_two_pictures_are_equal_and_each_has_a_title_and_a_short_line() {
         let mut seen: Vec<String> = Vec::new();
         for (stem, picture) in pictures() {
-            let scenario = library::find(stem).unwrap().scenario().unwrap();
+            let scenario = library::find(stem).unwrap().try_scenario().unwrap();
             let line = first_sentence(&scenario.watch).0;
             assert!((1..=32).contains(&scenario.title.chars().count()), "{stem}: {}", scenario.title);
             assert!((1..=48).contains(&line.chars().count()), "{stem}: {line}");

@@ -107,7 +107,7 @@ mod tests {
     use consensus_engine::simulation::MilestoneKind;
 
     fn session(stem: &str) -> Session {
-        let mut session = Session::new(library::find(stem).expect(stem).scenario().expect(stem)).expect(stem);
+        let mut session = Session::try_new(library::find(stem).expect(stem).try_scenario().expect(stem)).expect(stem);
         open(&mut session);
         session
     }
@@ -118,7 +118,7 @@ mod tests {
         let opens_at = broken.scenario().opens_at_us.unwrap();
         assert!(lasts(&broken, opens_at));
         let scenario = Challenge::on_correct_protocol(broken.recording()).expect("a scenario");
-        let mut correct = Session::new(scenario).expect("a session");
+        let mut correct = Session::try_new(scenario).expect("a session");
         open(&mut correct);
         assert!(!lasts(&correct, opens_at));
     }

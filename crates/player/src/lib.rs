@@ -20,5 +20,3 @@ pub mod network_panel;
 pub mod player;
 pub mod timeline;
 pub mod view;
-
-mod released;

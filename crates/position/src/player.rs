@@ -62,7 +62,7 @@ impl Player {
             "network": { "model": "asynchronous", "scheduler": "manual" }, "stop": { "quiescent": true },
         });
         let scenario = Arc::new(Scenario::try_from_json(file.to_string())?);
-        let mut world = World::try_new(scenario, Arc::default(), Options { trace: false, properties: false })?;
+        let mut world = World::new(scenario, Arc::default(), Options { trace: false, properties: false })?;
         step_while(&mut world, |world| !world.started(node_id(nodes - 1)) || is_busy(world));
         Ok(Player { world, next_at_us: None, clients_deadline_us: 0 })
     }

@@ -48,7 +48,6 @@ pub use {
 pub mod forms;
 #[doc(hidden)]
 pub mod position;
-mod released;
 mod teaching;
 
 // These paths are released, so they keep working, but the documentation hides them. The feature `internals` shows them
@@ -69,6 +68,5 @@ pub use {
         claims, colour, english, geometry, interventions, labels, labels as site, network, perspective, protocols,
         setup,
     },
-    released::deck,
-    teaching::{authoring, collection, homework, learning, marks, outline, practice, record, topics},
+    teaching::{authoring, collection, deck, homework, learning, marks, outline, practice, record, topics},
 };

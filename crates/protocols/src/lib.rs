@@ -22,5 +22,3 @@ pub mod persistent_map;
 pub mod persistent_vec;
 pub mod protocol;
 pub mod protocols;
-
-mod released;

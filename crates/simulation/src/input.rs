@@ -102,12 +102,12 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 const END_OF_FILE: char = '\u{1a}';
 
 /// Rejects a file larger than `max_bytes`. If the size is known in advance, call this before reading the file.
-pub fn try_check_size(bytes: u64, max_bytes: usize) -> Result<(), FileError> {
+pub fn check_size(bytes: u64, max_bytes: usize) -> Result<(), FileError> {
     if bytes > max_bytes as u64 { Err(FileError::TooLarge { bytes, max_bytes }) } else { Ok(()) }
 }
 
 /// Decompresses a gzip file, and fails if the result exceeds `max_bytes`. Returns any other file unchanged.
-pub fn try_unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, FileError> {
+pub fn unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, FileError> {
     if !bytes.starts_with(GZIP) {
         return Ok(bytes);
     }
@@ -128,12 +128,12 @@ pub fn try_unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, FileErr
 /// Decodes a file. If it is not text, the error says what it is instead.
 ///
 /// UTF-8 that needs no normalisation is borrowed. Decoding the result again does not change it.
-pub fn try_text(bytes: &[u8]) -> Result<Cow<'_, str>, FileError> {
-    try_decode(bytes).map(|(text, _)| text)
+pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, FileError> {
+    decode(bytes).map(|(text, _)| text)
 }
 
-/// Returns the text of a file, as [`try_text`] does, and its encoding.
-pub fn try_decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), FileError> {
+/// Returns the text of a file, as [`text`] does, and its encoding.
+pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), FileError> {
     let (text, encoding) = match (detect_utf_16(bytes), std::str::from_utf8(bytes)) {
         (Some(read_unit), _) => (decode_utf_16(bytes, read_unit)?.into(), Encoding::Utf16),
         (None, Ok(text)) => (text.into(), Encoding::Utf8),
@@ -212,24 +212,4 @@ fn normalize_lines(text: Cow<'_, str>) -> Cow<'_, str> {
         text.split_inclusive('\n').map(|line| line.trim_start_matches(BYTE_ORDER_MARK)).collect();
     normalized.truncate(normalized.trim_end_matches(END_OF_FILE).len());
     normalized.into()
-}
-
-/// Like [`try_check_size`], but returns the error as text.
-pub fn check_size(bytes: u64, max_bytes: usize) -> Result<(), String> {
-    try_check_size(bytes, max_bytes).map_err(|error| error.to_string())
-}
-
-/// Like [`try_unpacked`], but returns the error as text.
-pub fn unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, InputError> {
-    try_unpacked(bytes, max_bytes).map_err(|error| InputError::Unreadable(error.to_string()))
-}
-
-/// Like [`try_text`], but returns the error as text.
-pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, String> {
-    try_text(bytes).map_err(|error| error.to_string())
-}
-
-/// Like [`try_decode`], but returns the error as text.
-pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), String> {
-    try_decode(bytes).map_err(|error| error.to_string())
 }

@@ -27,5 +27,3 @@ pub mod scenario;
 pub mod simulation;
 pub mod sorting;
 pub mod trace;
-
-mod released;

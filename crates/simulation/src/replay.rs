@@ -202,7 +202,7 @@ impl FaultReplay {
     /// Begins to find the nodes that have the roles of the faults. Returns `None` if there is nothing to find.
     pub fn binding(&self) -> Option<Binding> {
         let options = Options { trace: false, properties: false };
-        let mut world = World::try_new(Arc::new(self.scenario.clone()), Arc::default(), options).ok()?;
+        let mut world = World::new(Arc::new(self.scenario.clone()), Arc::default(), options).ok()?;
         world.follow_roles(&self.roles);
         world.has_unbound_steps().then_some(Binding { world })
     }
@@ -219,7 +219,7 @@ impl FaultReplay {
         if self.scenario.protocol != source.protocol && is_protocol_specific(&step.verb) {
             return false;
         }
-        Scenario { script: vec![step.clone()], ..self.scenario.clone() }.try_checked().is_ok()
+        Scenario { script: vec![step.clone()], ..self.scenario.clone() }.checked().is_ok()
     }
 
     fn copy_network_faults(&mut self, source: &Scenario) {

@@ -358,8 +358,3 @@ pub fn status_parts(status: Status) -> (&'static str, Option<u32>, Option<String
         Status::NotPromised { counterexample: Some((event, why)) } => (NOT_PROMISED, Some(event), Some(why)),
     }
 }
-
-/// The former name of [`status_parts`].
-pub fn words(status: Status) -> (&'static str, Option<u32>, Option<String>) {
-    status_parts(status)
-}

@@ -18,7 +18,6 @@ pub mod links;
 #[doc(hidden)]
 pub mod log_labels;
 mod receiver;
-mod released;
 #[doc(hidden)]
 pub mod scene;
 pub mod signs;

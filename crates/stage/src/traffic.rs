@@ -61,9 +61,6 @@ pub struct FrameState<'a> {
     is_on_page: bool,
 }
 
-/// The former name of [`FrameState`].
-pub use FrameState as Telling;
-
 impl<'a> FrameState<'a> {
     pub fn new(beat: Option<&'a Beat>, progress: f64, playing: bool) -> FrameState<'a> {
         FrameState { beat, progress, playing, pointed: None, receiver: None, is_on_page: true }

@@ -15,7 +15,6 @@ use consensus_views::state::cluster::{Cluster, Node, Status};
 use consensus_views::state::violation::BrokenGuarantee;
 
 pub use super::entry_key::{KEY, REPLACED};
-pub use crate::released::stage_words::says;
 
 pub const LABEL: &str = "The nodes and their logs";
 /// Appended to the explanation of the quorum tallies.

@@ -108,7 +108,7 @@ mod tests {
     use consensus_engine::scenario::Verb;
 
     fn session() -> Session {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         session
     }

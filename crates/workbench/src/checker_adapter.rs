@@ -100,15 +100,15 @@ impl ErasedProtocol for Handlers {
     }
 
     fn state_print(&self, state: u32, _names: Option<&NodePermutation>) -> u64 {
-        self.states.print(state)
+        self.states.fingerprint(state)
     }
 
     fn disk_print(&self, disk: u32, _names: Option<&NodePermutation>) -> u64 {
-        self.disks.print(disk)
+        self.disks.fingerprint(disk)
     }
 
     fn message_print(&self, message: u32, _names: Option<&NodePermutation>) -> u64 {
-        self.messages.print(message)
+        self.messages.fingerprint(message)
     }
 
     fn symmetry(&self) -> Option<Interchangeable> {

@@ -27,7 +27,7 @@ impl Json {
 
     /// Parses the text back into a value.
     pub fn value(&self) -> Value {
-        json::try_parse(self.text.as_bytes()).unwrap_or_default()
+        json::parse(self.text.as_bytes()).unwrap_or_default()
     }
 
     /// Returns the fields of an object, formatted for display. Any other value becomes a single field named "state".

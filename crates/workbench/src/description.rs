@@ -10,7 +10,7 @@ use consensus_engine::checker::internal::{Observer, Rule};
 use consensus_engine::erased::program::JAVASCRIPT;
 use consensus_engine::properties::Name::{self, *};
 use consensus_engine::protocol::{LivenessCondition, MessageKind, Problem, ProtocolInfo, Purpose, TimingModel};
-use consensus_engine::scenario::fields::{FieldError, Object, list, pick, try_array};
+use consensus_engine::scenario::fields::{FieldError, Object, array, list, pick};
 use consensus_engine::scenario::json::Path;
 use serde_json::Value;
 
@@ -61,14 +61,14 @@ impl Description {
     /// Reads the description of a program.
     pub fn read(json: &Value, contract: Option<&Value>) -> Result<Description, FieldError> {
         let root = Path::Root("the protocol");
-        let declared = Object::try_raw(json, &root)?;
+        let declared = Object::raw(json, &root)?;
         let path = Path::Field(&root, "contract");
-        let contract = contract.map(|json| Object::try_open(json, &path, "a contract", CONTRACT_FIELDS)).transpose()?;
+        let contract = contract.map(|json| Object::open(json, &path, "a contract", CONTRACT_FIELDS)).transpose()?;
         let mut info = read_contract(contract.as_ref().unwrap_or(&declared))?;
         let rules = contract.map_or(Ok(Vec::new()), |contract| read_rules(&contract, info.problem))?;
 
         let text = |field| {
-            let text = declared.try_optional(field, "a string", Value::as_str)?.filter(|text| !text.trim().is_empty());
+            let text = declared.optional(field, "a string", Value::as_str)?.filter(|text| !text.trim().is_empty());
             Ok::<_, FieldError>(text.map(|text| &*truncated(text, limits::NAME_CHARS).leak()))
         };
         info.title = text("title")?.unwrap_or(info.title);
@@ -84,7 +84,7 @@ impl Description {
         };
 
         let expected = format!("an object with at most {} kinds of messages", limits::MESSAGE_KINDS);
-        let messages = declared.try_optional("messages", expected, |json| {
+        let messages = declared.optional("messages", expected, |json| {
             json.as_object().filter(|kinds| kinds.len() <= limits::MESSAGE_KINDS)
         })?;
         for (name, json) in messages.into_iter().flatten() {
@@ -99,9 +99,9 @@ impl Description {
             return Err(FieldError::expected(path, format!("a name of 1 to {} characters", limits::NAME_CHARS)));
         }
         let expanded = if json.is_object() { json.clone() } else { serde_json::json!({ "purpose": json }) };
-        let object = Object::try_open(&expanded, path, "a kind of message", &["purpose", "heartbeat", "learning"])?;
-        let flag = |field| object.try_optional(field, "true or false", Value::as_bool);
-        let purpose = object.try_required_word("purpose", PURPOSES)?;
+        let object = Object::open(&expanded, path, "a kind of message", &["purpose", "heartbeat", "learning"])?;
+        let flag = |field| object.optional(field, "true or false", Value::as_bool);
+        let purpose = object.required_word("purpose", PURPOSES)?;
         self.purposes.push(purpose);
         if flag("learning")?.unwrap_or(false) {
             self.learning.push(self.kinds.len() as u8);
@@ -138,7 +138,7 @@ fn is_name(name: &str) -> bool {
 /// Reads an optional array of at most `max` distinct names.
 pub fn read_names<'a>(object: &Object<'a>, field: &str, max: usize) -> Result<Vec<&'a str>, FieldError> {
     let expected = format!("an array of at most {max} different names of 1 to {} characters", limits::NAME_CHARS);
-    let names = object.try_optional(field, expected, |json| {
+    let names = object.optional(field, expected, |json| {
         let mut names = Vec::new();
         for name in json.as_array().filter(|names| names.len() <= max)? {
             names.push(name.as_str().filter(|name| is_name(name) && !names.contains(name))?);
@@ -149,11 +149,11 @@ pub fn read_names<'a>(object: &Object<'a>, field: &str, max: usize) -> Result<Ve
 }
 
 fn read_contract(object: &Object<'_>) -> Result<ProtocolInfo, FieldError> {
-    let problem = object.try_required_word("problem", PROBLEMS)?;
+    let problem = object.required_word("problem", PROBLEMS)?;
     let is_broadcast = problem == Problem::Broadcast;
     let default_condition =
         if is_broadcast { LivenessCondition::SenderAndReceiver } else { LivenessCondition::Majority };
-    let deadline_ms = object.try_integer("deadline_ms", "a number of milliseconds", 1, limits::TIMEOUT_MS)?;
+    let deadline_ms = object.integer("deadline_ms", "a number of milliseconds", 1, limits::TIMEOUT_MS)?;
     Ok(ProtocolInfo {
         id: JAVASCRIPT,
         title: "Your protocol",
@@ -161,14 +161,14 @@ fn read_contract(object: &Object<'_>) -> Result<ProtocolInfo, FieldError> {
         problem,
         timing: TimingModel::PartiallySynchronous,
         values: &[],
-        liveness_condition: object.try_word("needs", NEEDS)?.unwrap_or(default_condition),
+        liveness_condition: object.word("needs", NEEDS)?.unwrap_or(default_condition),
         epoch_word: None,
         position_word: "position",
         leader_word: None,
         fifo_channels: false,
         variants: &[],
         settings: &[],
-        restarts: object.try_optional("restarts", "true or false", Value::as_bool)?.unwrap_or(!is_broadcast),
+        restarts: object.optional("restarts", "true or false", Value::as_bool)?.unwrap_or(!is_broadcast),
         liveness_bound: (deadline_ms.unwrap_or(DEFAULT_DEADLINE_MS), 0),
         promises: read_promises(object, problem)?.leak(),
     })
@@ -188,7 +188,7 @@ fn read_rules(object: &Object<'_>, problem: Problem) -> Result<Vec<AnyRule>, Fie
         _ => format!("an array with some of {}", list(&names)),
     };
     let rules =
-        object.try_optional("rules", expected, |json| json.as_array()?.iter().map(|name| pick(name, &known)).collect());
+        object.optional("rules", expected, |json| json.as_array()?.iter().map(|name| pick(name, &known)).collect());
     rules.map(Option::unwrap_or_default)
 }
 
@@ -218,7 +218,7 @@ fn read_promises(object: &Object<'_>, problem: Problem) -> Result<Vec<&'static s
     let keywords: Vec<_> = known.iter().map(|name| (*name, *name)).collect();
     let path = object.path_of("promises");
     let mut promised = Vec::new();
-    for json in try_array(json, &path, "an array of properties")? {
+    for json in array(json, &path, "an array of properties")? {
         promised.push(
             pick(json, &keywords)
                 .ok_or_else(|| FieldError::unexpected(&path, format!("some of {}", list(&known)), json))?,

@@ -41,28 +41,26 @@ pub struct Exercise {
 
 impl Exercise {
     /// Reads the file of an exercise. An error message starts with the path of the invalid field.
-    pub fn try_from_json(text: impl AsRef<[u8]>) -> Result<Exercise, ExerciseError> {
+    pub fn from_json(text: impl AsRef<[u8]>) -> Result<Exercise, ExerciseError> {
         Exercise::read(text.as_ref())
     }
 
     fn read(text: &[u8]) -> Result<Exercise, ExerciseError> {
-        input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
-        let json = json::try_parse(text)?;
+        input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
+        let json = json::parse(text)?;
         let root = Path::Root("the exercise");
-        Object::try_raw(&json, &root)?
-            .try_required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
-        let object = Object::try_open(&json, &root, "an exercise", FIELDS)?;
+        Object::raw(&json, &root)?.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
+        let object = Object::open(&json, &root, "an exercise", FIELDS)?;
         let is_id = |id: &&str| {
             (1..=MAX_ID_CHARS).contains(&id.len())
                 && id.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
         };
-        let id = object.try_required("id", "a name of lowercase letters, digits and hyphens", |json| {
-            json.as_str().filter(is_id)
-        })?;
-        let title = object.try_required("title", "a string of 1 to 200 characters", |json| {
+        let id = object
+            .required("id", "a name of lowercase letters, digits and hyphens", |json| json.as_str().filter(is_id))?;
+        let title = object.required("title", "a string of 1 to 200 characters", |json| {
             json.as_str().filter(|title| (1..=bounds::TITLE_CHARS).contains(&title.chars().count()))
         })?;
-        let lines = |field| object.try_required(field, "a string, or an array of its lines", text_or_lines);
+        let lines = |field| object.required(field, "a string, or an array of its lines", text_or_lines);
         let messages = read_names(&object, "messages", limits::MESSAGE_KINDS)?;
         // Every message kind needs a purpose. The stub sends nothing, so any purpose will do.
         let messages: Map<String, Value> = messages.into_iter().map(|name| (name.to_owned(), "store".into())).collect();
@@ -72,8 +70,8 @@ impl Exercise {
             title: title.to_owned(),
             task: lines("task")?,
             starter: lines("starter")?,
-            hints: object.try_optional("hints", "an array of strings", strings)?.unwrap_or_default(),
-            stub: program::stub(declared, object.try_required("contract", "an object with a problem", Some)?)?,
+            hints: object.optional("hints", "an array of strings", strings)?.unwrap_or_default(),
+            stub: program::stub(declared, object.required("contract", "an object with a problem", Some)?)?,
             json: json.clone(),
         };
         // Reject an exercise whose runs are passed even by the stub, which does nothing.

@@ -23,7 +23,7 @@ impl Exploration {
     pub fn new(planned: PlannedSearch, world: Option<World>) -> Result<Exploration, ModelError> {
         let origin = world.as_ref().map_or(Origin::Start(&planned.scenario), Origin::Run);
         let request = &planned.request;
-        let search = Search::new(ClusterModel::try_of(origin, &request.question)?, request.order, request.bounds);
+        let search = Search::new(ClusterModel::of(origin, &request.question)?, request.order, request.bounds);
         Ok(Exploration { planned, world, search })
     }
 

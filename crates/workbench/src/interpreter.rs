@@ -71,7 +71,7 @@ pub fn ask(code: &str, request: Option<&str>) -> Result<Value, ProgramFailure> {
 fn parse(text: &str) -> Result<Value, ProgramFailure> {
     let unreadable =
         "the result cannot be stored as JSON; nest data less deeply, and do not split characters of strings";
-    json::try_parse(text.as_bytes()).map_err(|_| failure(unreadable))
+    json::parse(text.as_bytes()).map_err(|_| failure(unreadable))
 }
 
 /// Returns the failure that an answer reports.

@@ -64,7 +64,6 @@ mod names;
 mod plan;
 mod program;
 mod progress;
-mod released;
 mod reply;
 mod rules;
 mod schedule;
@@ -91,7 +90,7 @@ pub use progress::missing_progress;
 pub use stages::Scope;
 #[doc(hidden)]
 pub use steps::{count_steps, is_step};
-pub use trial::{Progress, Trial, TrialOptions, initial_recording, opening};
+pub use trial::{Progress, Trial, TrialOptions, initial_recording};
 pub use verdict::{Failure, Stage, Verdict};
 
 /// Items for the playground's other crates. They are not part of the public API, and can change in any release.

@@ -8,7 +8,7 @@ use crate::walks::PlannedWalks;
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{LivenessCondition, Problem};
-use consensus_engine::scenario::fields::{FieldError, Object, try_array};
+use consensus_engine::scenario::fields::{FieldError, Object, array};
 use consensus_engine::scenario::json::Path;
 use consensus_engine::scenario::{Scenario, bounds};
 use serde_json::{Value, json};
@@ -53,17 +53,16 @@ impl Plan {
     /// Reads the plan in the file of an exercise.
     pub fn read(json: &Value, program: Loaded) -> Result<Plan, PlanError> {
         let root = Path::Root("the exercise");
-        let object = Object::try_raw(json, &root)?;
-        let base =
-            BaseScenario { json: object.try_required("scenario", "a scenario", Some)?, protocol: program.protocol };
+        let object = Object::raw(json, &root)?;
+        let base = BaseScenario { json: object.required("scenario", "a scenario", Some)?, protocol: program.protocol };
         let mut plan = Plan {
             scenario: base.with_changes(Some(base.json), &object.path_of("scenario"))?,
             runs: Vec::new(),
             random: None,
             searches: Vec::new(),
             walks: None,
-            events: object.try_integer("events", "a number", 1, bounds::EVENTS)?.unwrap_or(DEFAULT_EVENTS),
-            work: object.try_integer("work", "millions of units", 1, 1_000_000)?.unwrap_or(DEFAULT_WORK) * 1_000_000,
+            events: object.integer("events", "a number", 1, bounds::EVENTS)?.unwrap_or(DEFAULT_EVENTS),
+            work: object.integer("work", "millions of units", 1, 1_000_000)?.unwrap_or(DEFAULT_WORK) * 1_000_000,
         };
         for (index, json) in elements(&object, "runs")?.iter().enumerate() {
             plan.runs.push(base.with_changes(Some(json), &Path::Index(&object.path_of("runs"), index))?);
@@ -136,14 +135,14 @@ impl Plan {
             searches.join(","),
             max_events,
         );
-        Plan::read(&consensus_engine::scenario::json::try_parse(text.as_bytes())?, program)
+        Plan::read(&consensus_engine::scenario::json::parse(text.as_bytes())?, program)
     }
 }
 
 /// Returns the elements of the optional array `field`.
 fn elements<'a>(object: &Object<'a>, field: &str) -> Result<&'a [Value], FieldError> {
     let Some(json) = object.get(field) else { return Ok(&[]) };
-    let items = try_array(json, &object.path_of(field), "an array")?;
+    let items = array(json, &object.path_of(field), "an array")?;
     if items.len() > MAX_TESTS {
         Err(object.expected(field, format!("at most {MAX_TESTS} elements")))
     } else {
@@ -162,7 +161,7 @@ impl BaseScenario<'_> {
     fn with_changes(&self, changes: Option<&Value>, path: &Path<'_>) -> Result<Scenario, PlanError> {
         // Reject anything but an object.
         if let Some(changes) = changes {
-            Object::try_raw(changes, path)?;
+            Object::raw(changes, path)?;
         }
         let mut json = json!({ "version": 1 });
         let fields = [Some(self.json), changes].into_iter().flatten().filter_map(Value::as_object).flatten();
@@ -171,27 +170,27 @@ impl BaseScenario<'_> {
         }
         let non_null = json.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null());
         let json = Value::Object(non_null.map(|(name, value)| (name.clone(), value.clone())).collect());
-        Scenario::try_with_protocol(&json, self.protocol)
+        Scenario::with_protocol(&json, self.protocol)
             .map_err(|cause| PlanError::Scenario { path: path.to_string(), cause: Box::new(cause) })
     }
 }
 
 /// Reads one element of the array `searches`.
 fn read_search(json: &Value, path: &Path<'_>, base: &BaseScenario<'_>) -> Result<PlannedSearch, PlanError> {
-    let object = Object::try_open(json, path, "a search", &["title", "scenario", "after_steps", "bounds"])?;
+    let object = Object::open(json, path, "a search", &["title", "scenario", "after_steps", "bounds"])?;
     let mut scenario = base.with_changes(object.get("scenario"), &object.path_of("scenario"))?;
-    let title = object.try_optional("title", "a string of at most 200 characters", |json| {
+    let title = object.optional("title", "a string of at most 200 characters", |json| {
         json.as_str().filter(|title| title.chars().count() <= bounds::TITLE_CHARS)
     })?;
     title.unwrap_or_default().clone_into(&mut scenario.title);
-    let after_steps = object.try_integer("after_steps", "a number of steps", 1, scenario.script.len() as u64)?;
-    let bounds = object.try_required("bounds", "an object", Some)?;
+    let after_steps = object.integer("after_steps", "a number of steps", 1, scenario.script.len() as u64)?;
+    let bounds = object.required("bounds", "an object", Some)?;
     let fires_timers = match &bounds["timeouts"] {
         Value::Object(by_timer) => by_timer.values().any(|count| *count != 0),
         count => *count != 0,
     };
     let text = bounds.to_string();
-    let mut request = CheckRequest::try_from_json(&text, &scenario)
+    let mut request = CheckRequest::from_json(&text, &scenario)
         .map_err(|cause| PlanError::Bounds(object.field_error("bounds", Box::new(cause))))?;
     match request.bounds.states {
         // The exercise gives no bound.

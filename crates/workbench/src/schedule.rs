@@ -160,14 +160,14 @@ impl Player {
         for (node, next_move) in moves {
             // Let pending writes complete, unless the move is meant to interrupt one.
             if !matches!(next_move, Move::CrashInWrite(_)) {
-                player.session.rest();
+                player.session.run_pending_events();
             }
             if done(player.world()) {
                 return Some(player);
             }
             player.try_move(*node, next_move);
         }
-        player.session.rest();
+        player.session.run_pending_events();
         Some(player)
     }
 
@@ -226,7 +226,7 @@ impl Player {
         let halfway_us = self.world().now() + writes * WRITE_US + WRITE_US / 2;
         self.session.advance(halfway_us);
         if !self.world().writing(node) {
-            self.session.rest();
+            self.session.run_pending_events();
             return None;
         }
         let script_us = halfway_us + self.clock_offset_us;

@@ -32,17 +32,17 @@ pub enum SubmissionError {
 }
 
 /// Returns the code in `file`, which holds JavaScript, a link or a scenario.
-pub fn try_code(file: &[u8]) -> Result<String, SubmissionError> {
-    input::try_check_size(file.len() as u64, bounds::FILE_BYTES)?;
-    let text = input::try_text(file)?;
-    let is_json = json::try_parse(file).is_ok();
+pub fn code(file: &[u8]) -> Result<String, SubmissionError> {
+    input::check_size(file.len() as u64, bounds::FILE_BYTES)?;
+    let text = input::text(file)?;
+    let is_json = json::parse(file).is_ok();
     // A program can mention a link in a comment, so a call of `protocol` takes precedence.
     let is_javascript = !is_json && (text.contains("protocol(") || link::find(&text).next().is_none());
     if is_javascript {
         if text.trim().is_empty() {
             return Err(SubmissionError::Empty);
         }
-        input::try_check_size(text.len() as u64, limits::CODE_BYTES)?;
+        input::check_size(text.len() as u64, limits::CODE_BYTES)?;
         return Ok(text.into_owned());
     }
     embedded_code(&text)
@@ -78,8 +78,8 @@ impl Submission {
 }
 
 /// Reads a class's spreadsheet. Returns one submission per row, and a notice for each guess that the parser made.
-pub fn try_class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), TableError> {
-    let table = Table::try_read(file)?;
+pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), TableError> {
+    let table = Table::read(file)?;
     Ok((of_table(&table), table.notices))
 }
 
@@ -104,14 +104,4 @@ pub fn of_table(table: &Table) -> Vec<Submission> {
         submissions.push(submission);
     }
     submissions
-}
-
-/// Like [`try_code`], but returns the error as text.
-pub fn code(file: &[u8]) -> Result<String, String> {
-    try_code(file).map_err(|error| error.to_string())
-}
-
-/// Like [`try_class`], but returns the error as text.
-pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), String> {
-    try_class(file).map_err(|error| error.to_string())
 }

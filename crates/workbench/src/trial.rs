@@ -21,7 +21,7 @@ const DEFAULT_NODES: u8 = 3;
 /// for the same steps.
 const SPARE_EVENTS: u64 = 100;
 
-/// The options of [`Trial::try_new`].
+/// The options of [`Trial::new`].
 #[derive(Clone, Copy, Default)]
 pub struct TrialOptions<'a> {
     /// The exercise to grade against. Without one, default tests check the properties that the program declares.
@@ -73,7 +73,7 @@ pub struct Trial {
 impl Trial {
     /// Loads `code`, [allows](crate::allow) it to run, and prepares its tests. Returns an error only for invalid
     /// options: a program that fails to load gets a failing verdict immediately.
-    pub fn try_new(code: &str, options: TrialOptions<'_>) -> Result<Trial, PlanError> {
+    pub fn new(code: &str, options: TrialOptions<'_>) -> Result<Trial, PlanError> {
         let loaded = match exercise::load(code, options.exercise) {
             Ok(loaded) => loaded,
             Err(ProgramFailure { sentence, line }) => {
@@ -128,7 +128,7 @@ pub fn initial_recording(code: &str, exercise: Option<&Exercise>, like: Option<&
 
 /// Returns the run in `link`, with its program replaced by `protocol`.
 fn with_program(link: &str, protocol: &'static AnyProtocol) -> Option<Recording> {
-    let mut recording = Recording::try_with_protocol(link, protocol).ok()?;
+    let mut recording = Recording::with_protocol(link, protocol).ok()?;
     let stop = &mut recording.scenario.stop;
     if stop.at_us.is_none() {
         stop.events = stop.events.map(|events| bounds::EVENTS.min(events + SPARE_EVENTS));
@@ -142,9 +142,4 @@ fn replay_previous_failure(link: &str, protocol: &'static AnyProtocol, max_event
         return None;
     }
     Attempt::new(with_program(link, protocol)?, max_events, None).ok()
-}
-
-/// Like [`initial_recording`], but returns the error as text.
-pub fn opening(code: &str, exercise: Option<&Exercise>, like: Option<&str>) -> Result<Recording, String> {
-    initial_recording(code, exercise, like).map_err(|error| error.to_string())
 }

@@ -6,7 +6,7 @@
 use crate::names::intern;
 use crate::{command, limits};
 use consensus_engine::protocol::{Fact, LogEntry, NodeId, NodeRole, NodeSummary};
-use consensus_engine::scenario::fields::{FieldError, Object, try_array};
+use consensus_engine::scenario::fields::{FieldError, Object, array};
 use consensus_engine::scenario::json::{Path, is_word, unsigned};
 use serde_json::Value;
 
@@ -42,20 +42,19 @@ impl View {
         }
         let path = Path::Field(&Path::Root(""), "show()");
         let object =
-            Object::try_open(&json, &path, "its result", &["role", "leads", "epoch", "leader", "log", "committed"])?;
+            Object::open(&json, &path, "its result", &["role", "leads", "epoch", "leader", "log", "committed"])?;
         let has_role = |roles: &[&str]| roles.iter().any(|role| is_word(&json["role"], role));
         let leads =
-            object.try_optional("leads", "true or false", Value::as_bool)?.unwrap_or(has_role(&["leader", "primary"]));
-        let leader =
-            object.try_integer("leader", "null or a node", 0, nodes as u64 - 1)?.map(|node| NodeId(node as u8));
+            object.optional("leads", "true or false", Value::as_bool)?.unwrap_or(has_role(&["leader", "primary"]));
+        let leader = object.integer("leader", "null or a node", 0, nodes as u64 - 1)?.map(|node| NodeId(node as u8));
         let mut log = Vec::new();
         if let Some(entries) = object.get("log") {
             let path = object.path_of("log");
-            for (index, json) in try_array(entries, &path, "an array")?.iter().enumerate() {
+            for (index, json) in array(entries, &path, "an array")?.iter().enumerate() {
                 log.push(read_entry(json, &Path::Index(&path, index))?);
             }
         }
-        let commit_index = object.try_integer("committed", "a position", 0, limits::POSITION)?.unwrap_or(0);
+        let commit_index = object.integer("committed", "a position", 0, limits::POSITION)?.unwrap_or(0);
         let kind = if leads {
             NodeRole::Leader
         } else if has_role(&["candidate"]) {
@@ -66,9 +65,9 @@ impl View {
             NodeRole::Peer
         };
         Ok(View {
-            role: object.try_optional("role", "a string", Value::as_str)?.map(intern),
+            role: object.optional("role", "a string", Value::as_str)?.map(intern),
             kind,
-            epoch: object.try_integer("epoch", "an integer", 0, limits::EPOCH)?.unwrap_or(0),
+            epoch: object.integer("epoch", "an integer", 0, limits::EPOCH)?.unwrap_or(0),
             leader,
             // Do not reject a commit index beyond the log. A node that deletes committed entries violates a property,
             // which gives a more helpful message.
@@ -139,9 +138,9 @@ impl View {
 }
 
 fn read_entry(json: &Value, path: &Path<'_>) -> Result<LogEntry, FieldError> {
-    let object = Object::try_raw(json, path)?;
+    let object = Object::raw(json, path)?;
     let field = if object.get("term").is_some() { "term" } else { "epoch" };
-    let epoch = object.try_optional(field, "an integer from 0", |json| unsigned(json, 0, limits::EPOCH))?;
-    let command = object.try_required("command", EXPECTED_COMMAND, |json| command::decode(json.as_str()?))?;
+    let epoch = object.optional(field, "an integer from 0", |json| unsigned(json, 0, limits::EPOCH))?;
+    let command = object.required("command", EXPECTED_COMMAND, |json| command::decode(json.as_str()?))?;
     Ok(LogEntry { epoch: epoch.unwrap_or(0), command })
 }

@@ -19,7 +19,7 @@ const DEFAULT_STEPS: u64 = 100;
 
 /// Reads the optional field `nodes`, a range of cluster sizes, from an exercise's `walks` or `random` object.
 pub fn cluster_sizes(object: &Object<'_>) -> Result<Option<RangeInclusive<u8>>, FieldError> {
-    object.try_optional("nodes", "the least and the most nodes, from 1 to 25, as in [3, 5]", |json| {
+    object.optional("nodes", "the least and the most nodes, from 1 to 25, as in [3, 5]", |json| {
         let [min, max] = &json.as_array()?[..] else { return None };
         let min = unsigned(min, 1, 25)?;
         Some(min as u8..=unsigned(max, min, 25)? as u8)
@@ -40,12 +40,12 @@ impl PlannedWalks {
         scenario: &Scenario,
         description: &Description,
     ) -> Result<PlannedWalks, PlanError> {
-        let object = Object::try_open(json, path, "walks", &["count", "steps", "nodes", "seed"])?;
+        let object = Object::open(json, path, "walks", &["count", "steps", "nodes", "seed"])?;
         let sizes = cluster_sizes(&object)?;
         let mut plan = Plan::default();
-        plan.walks = object.try_required("count", "a number from 1 to 1000000", |json| unsigned(json, 1, 1_000_000))?;
-        plan.steps = object.try_integer("steps", "a number", 1, MAX_STEPS)?.unwrap_or(DEFAULT_STEPS) as u32;
-        plan.seed = object.try_integer("seed", "a number", 0, u32::MAX.into())?.unwrap_or(1);
+        plan.walks = object.required("count", "a number from 1 to 1000000", |json| unsigned(json, 1, 1_000_000))?;
+        plan.steps = object.integer("steps", "a number", 1, MAX_STEPS)?.unwrap_or(DEFAULT_STEPS) as u32;
+        plan.seed = object.integer("seed", "a number", 0, u32::MAX.into())?.unwrap_or(1);
         plan.nodes = sizes.unwrap_or(scenario.nodes..=scenario.nodes);
         for rule in &description.rules {
             if let AnyRule::Engine(rule) = rule {

@@ -10,10 +10,10 @@ use consensus_engine::scenario::{bounds, json};
 
 /// Opens a file that the host page has passed to this iframe. An embedded run starts paused.
 pub fn open_embedded_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
-    input::try_check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
-    let text = input::try_text(bytes)?;
+    input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
+    let text = input::text(bytes)?;
     let scenario_fields = ["protocol", "nodes", "script"];
-    let is_run = match json::try_parse(text.as_bytes()) {
+    let is_run = match json::parse(text.as_bytes()) {
         Ok(file) => scenario_fields.iter().any(|field| file.get(field).is_some()),
         // The text may be a link. If it is not, the scenario parser reports the syntax error.
         Err(_) => true,

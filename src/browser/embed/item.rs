@@ -57,7 +57,7 @@ pub fn return_to_item(cx: &AppContext) {
 }
 
 fn reopen_run(cx: &AppContext, recording: &Recording, layout: Layout) -> Result<(), ActionError> {
-    Playback::of(cx).change(|player| player.try_open(recording.clone()))?;
+    Playback::of(cx).change(|player| player.open(recording.clone()))?;
     Playback::of(cx).change(Player::begin_here);
     show_run_on(cx, Screen::Run);
     cx.update(|state: &mut ScreenState| state.layout = layout);

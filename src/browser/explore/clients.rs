@@ -219,7 +219,7 @@ impl FileCheck {
         self.pasted.set(String::new());
         let decoded = files.and_then(|mut files| {
             let (_name, bytes) = files.remove(0);
-            Ok(history_file::try_text(bytes)?)
+            Ok(history_file::text(bytes)?)
         });
         match decoded {
             Ok(text) => self.check(text),

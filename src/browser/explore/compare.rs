@@ -135,7 +135,7 @@ fn PlannedRuns(&RunsProps { kind, fault, .. }: &RunsProps) -> Html {
     let cx = use_app_context();
     let plan = |_: &()| {
         plan_run(&cx, move |player| {
-            fault.try_applied_to(player.session().recording()).map(|recording| Comparing::try_new(recording, kind))
+            fault.applied_to(player.session().recording()).map(|recording| Comparing::new(recording, kind))
         })
     };
     let progress = use_planning((), plan, cx.on(|cx| show_pane(cx, Pane::Stage)));
@@ -165,11 +165,11 @@ fn Runs(&RunsProps { kind, fault, grows }: &RunsProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let runner = use_mut_ref(|| {
-        let mut recording = fault.try_applied_to(run.session().recording())?;
+        let mut recording = fault.applied_to(run.session().recording())?;
         if let Some(grows) = grows {
             network_panel::set_growth(&mut recording.scenario, grows);
         }
-        Comparing::try_new(recording, kind).map_err(SetupError::Comparison)
+        Comparing::new(recording, kind).map_err(SetupError::Comparison)
     });
     let comparison = use_state(|| None::<Comparison>);
     let section = use_node_ref();

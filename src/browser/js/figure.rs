@@ -84,8 +84,8 @@ impl Run {
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<String, JsError> {
         let ExportSettings { request, choices, mermaid } = parse_settings(&options)?;
-        let figure = Figure::try_with(&self.session, 0, &request, &choices).map_err(js_error)?;
-        if mermaid { figure.try_mermaid().map_err(js_error) } else { Ok(figure.svg()) }
+        let figure = Figure::with(&self.session, 0, &request, &choices).map_err(js_error)?;
+        if mermaid { figure.mermaid().map_err(js_error) } else { Ok(figure.svg()) }
     }
 
     /// Returns warnings and tips about the SVG that `export` produces with these options.
@@ -95,7 +95,7 @@ impl Run {
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<Vec<String>, JsError> {
         let ExportSettings { request, choices, .. } = parse_settings(&options)?;
-        let figure = Figure::try_with(&self.session, 0, &request, &choices).map_err(js_error)?;
+        let figure = Figure::with(&self.session, 0, &request, &choices).map_err(js_error)?;
         Ok(figure.advice().to_vec())
     }
 
@@ -109,7 +109,7 @@ impl Run {
         if mermaid {
             return Err(JsError::new("exportEachBeat makes SVG only"));
         }
-        let slides = Slides::try_of(&self.session, 0, &request, &choices).map_err(js_error)?;
+        let slides = Slides::of(&self.session, 0, &request, &choices).map_err(js_error)?;
         Ok(serde_wasm_bindgen::to_value(&BeatSlides { slides: slides.svgs(), advice: slides.advice() })?)
     }
 }

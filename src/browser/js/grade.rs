@@ -137,7 +137,7 @@ pub fn grade(
 ) -> Result<JsValue, JsError> {
     let (assignment, student) = read_assignment(file, options)?;
     let submission = read_text(submission, "grade expects the text of a link")?;
-    to_js(&report::try_grade_one(&assignment, &submission, student.as_ref(), THREADS).map_err(js_error)?)
+    to_js(&report::grade_one(&assignment, &submission, student.as_ref(), THREADS).map_err(js_error)?)
 }
 
 /// Marks a table with a link in each row. `marks`, `csv` and `table` are what `consensus grade --submissions` prints
@@ -198,7 +198,7 @@ pub fn handout(
     #[wasm_bindgen(unchecked_optional_param_type = "HandoutOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
     let options = Options::new("handout", options, &["hints", "files", "classList", "idColumn", "progress"])?;
-    let mut handout = Handout::try_begin(&read_source(file, &options)?).map_err(js_error)?;
+    let mut handout = Handout::begin(&read_source(file, &options)?).map_err(js_error)?;
     let class_list = table::class_list(&options)?;
     let progress = options.progress()?;
     handout.set_class(class_list.iter().flat_map(ClassList::students).collect());
@@ -235,9 +235,9 @@ pub(super) fn read_assignment(
     let options = Options::new("grade", options, &["student", "challenge", "files"])?;
     let source = read_source(file, &options)?;
     let challenge_id = options.string("challenge")?;
-    let assignment = report::try_choose(&source, challenge_id.as_deref(), None).map_err(js_error)?;
+    let assignment = report::choose(&source, challenge_id.as_deref(), None).map_err(js_error)?;
     let student_id = options.string("student")?;
-    let student = student_id.as_deref().map(Student::try_new).transpose().map_err(js_error)?;
+    let student = student_id.as_deref().map(Student::new).transpose().map_err(js_error)?;
     Ok((assignment, student))
 }
 
@@ -247,11 +247,11 @@ pub(super) fn read_source(file: &JsValue, options: &Options) -> Result<Source, J
     let files = options.get("files");
     let json = read_text_or_json(file, FILE_TYPE_ERROR)?;
     if let Some(find) = files.dyn_ref() {
-        return Source::try_find(&json, &|location| collection::load_file(find, location)).map_err(js_error);
+        return Source::find(&json, &|location| collection::load_file(find, location)).map_err(js_error);
     }
     let load = |path: &str| {
         let content = Reflect::get(&files, &path.into()).unwrap_or_default();
         read_text_or_json(&content, FILE_TYPE_ERROR).map_err(|_| format!("the option files lacks the text of {path}"))
     };
-    Source::try_read(&json, &load).map_err(js_error)
+    Source::read(&json, &load).map_err(js_error)
 }

@@ -31,12 +31,12 @@ pub fn linearize_with(
     let options = options.filter(|value| value.as_f64().is_none());
     let options = parse_options(&Options::new("linearize", options, &["initial", "order"])?)?;
     let text = if is_binary(history) {
-        let bytes = input::try_unpacked(Uint8Array::new(history).to_vec(), MAX_BYTES).map_err(js_error)?;
-        input::try_text(&bytes).map_err(js_error)?.into_owned()
+        let bytes = input::unpacked(Uint8Array::new(history).to_vec(), MAX_BYTES).map_err(js_error)?;
+        input::text(&bytes).map_err(js_error)?.into_owned()
     } else {
         read_text(history, "linearize expects the text of a history file")?
     };
-    let history = linearizable::try_parse_with(&text, &options).map_err(js_error)?;
+    let history = linearizable::parse_with(&text, &options).map_err(js_error)?;
     let verdict = linearizable::check(&history);
     let notes = linearizable::notes(&history, &verdict.witness);
     let mut report = json!(verdict);

@@ -140,7 +140,7 @@ pub fn read_exercise(
 pub fn read_submission(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] file: &JsValue,
 ) -> Result<String, JsError> {
-    submission::try_code(read_text(file, "readSubmission expects the text or the bytes of a file")?.as_bytes())
+    submission::code(read_text(file, "readSubmission expects the text or the bytes of a file")?.as_bytes())
         .map_err(js_error)
 }
 
@@ -186,7 +186,7 @@ impl Trial {
         let exercise = optional_exercise(&field(&options, "exercise"))?;
         let first = field(&options, "first").as_string();
         let options = TrialOptions { exercise: exercise.as_ref(), scope, first: first.as_deref(), nodes: count };
-        workbench::Trial::try_new(&source_text(code)?, options).map(Trial).map_err(js_error)
+        workbench::Trial::new(&source_text(code)?, options).map(Trial).map_err(js_error)
     }
 
     /// Works for about `ms` milliseconds, and returns the verdict once there is one. The verdict does not depend on
@@ -250,7 +250,7 @@ fn source_text(code: &JsValue) -> Result<String, JsError> {
 }
 
 pub(super) fn parse_exercise(file: &JsValue) -> Result<Exercise, JsError> {
-    Exercise::try_from_json(read_text_or_json(file, "expected the file of an exercise, or the object in it")?)
+    Exercise::from_json(read_text_or_json(file, "expected the file of an exercise, or the object in it")?)
         .map_err(js_error)
 }
 

@@ -14,7 +14,7 @@ use yew::prelude::*;
 /// Starts checking the claim that `challenge` is impossible. `progress` receives the number of states visited so far.
 /// Dropping the checker cancels the search. If no search is needed or possible, calls `done` and returns `None`.
 pub fn judge_claim(challenge: &Challenge, progress: Callback<u64>, done: Callback<ClaimVerdict>) -> Option<Checker> {
-    let claim = match Claim::try_of(challenge) {
+    let claim = match Claim::of(challenge) {
         Ok(Some(claim)) => claim,
         Ok(None) => {
             done.emit(ClaimVerdict { met: false, sentence: POSSIBLE.to_owned() });

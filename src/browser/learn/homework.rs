@@ -82,12 +82,12 @@ fn id_line(cx: &AppContext, student: Option<&Student>) -> Html {
 
 /// Renders the ID form. `id_prompt` is the lecturer's description of which ID to enter.
 fn ask_for_id(id_prompt: Option<&str>, begin: Callback<Student>) -> Html {
-    let validate = Validator::from(|text: String| match Student::try_new(&text) {
+    let validate = Validator::from(|text: String| match Student::new(&text) {
         Ok(_) => Ok(text),
         Err(error) => Err(error.to_string().into()),
     });
     let on_submit = move |text: String| {
-        if let Ok(student) = Student::try_new(&text) {
+        if let Ok(student) = Student::new(&text) {
             storage::write(ID_STORAGE_KEY, student.id());
             begin.emit(student);
         }

@@ -91,7 +91,7 @@ pub fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
     let mut route = shown_route(cx)?;
     let lesson = state.lesson();
     if lesson.is_some() && state.has_run() {
-        route.run = Some(Playback::of(cx).query(Player::try_link)?);
+        route.run = Some(Playback::of(cx).query(Player::link)?);
     }
     let helped = state.activity().map(Activity::helped).unwrap_or_default();
     let learn = cx.get::<LearnState>();
@@ -256,7 +256,7 @@ fn restore_step(cx: &AppContext, lesson: &Rc<Lesson>, step: usize, snapshot: &Pl
     };
     // The correct answer, which is shown after a wrong one, is not saved. Recompute it from the step's run.
     let was_wrong = matches!(snapshot.feedback, Some((false, _)));
-    if let Some(mut session) = lesson.try_open(progress.step)?
+    if let Some(mut session) = lesson.open(progress.step)?
         && let Some(question) = progress.question()
         && was_wrong
     {
@@ -268,8 +268,8 @@ fn restore_step(cx: &AppContext, lesson: &Rc<Lesson>, step: usize, snapshot: &Pl
 }
 
 fn restore_run(cx: &AppContext, run: &str) -> Result<(), ActionError> {
-    let (recording, _) = link::try_decode(run)?;
-    Playback::of(cx).change(|player| player.try_return_to(recording))?;
+    let (recording, _) = link::decode(run)?;
+    Playback::of(cx).change(|player| player.return_to(recording))?;
     let scenario = Rc::new(Playback::of(cx).scenario());
     cx.update(|play: &mut PlayState| play.scenario = scenario);
     Ok(())

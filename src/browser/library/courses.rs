@@ -234,15 +234,15 @@ pub async fn load_from(address: &str) -> Result<Course, LoadError> {
 
 /// Returns the JSON of the collection at `address`, with the lecturer's own files inlined.
 pub async fn fetch_inlined(address: &str) -> Result<String, LoadError> {
-    let mut file = json::try_parse(fetch(address).await?.as_bytes())?;
+    let mut file = json::parse(fetch(address).await?.as_bytes())?;
     gather(&mut file, folder_of(address), Shipped::Keep).await?;
     Ok(file.to_string())
 }
 
 /// Reads a local file that is to be handed out to students, and fetches the shipped files that it refers to.
 pub async fn source(text: &str) -> Result<Source, LoadError> {
-    let found = Fetched::for_collection(&json::try_parse(text.as_bytes())?, Folder::Shipped).await?;
-    found.read(|find| Source::try_find(text, find))
+    let found = Fetched::for_collection(&json::parse(text.as_bytes())?, Folder::Shipped).await?;
+    found.read(|find| Source::find(text, find))
 }
 
 /// Parses a collection and loads the files that it refers to. `source` is its URL, or empty for a local file.
@@ -251,8 +251,8 @@ pub async fn read(text: &str, source: &str) -> Result<Course, LoadError> {
 }
 
 async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Result<Course, LoadError> {
-    let title = Collection::try_from_json(text)?.title;
-    let mut file = json::try_parse(text.as_bytes())?;
+    let title = Collection::from_json(text)?.title;
+    let mut file = json::parse(text.as_bytes())?;
     let language = declared_language(&file);
 
     let mut scenarios = read_deck(text, source).await?;
@@ -272,14 +272,14 @@ async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Resul
         }
     }
 
-    let parse_set = |item| PracticeSet::try_read(item).map(Rc::new);
+    let parse_set = |item| PracticeSet::read(item).map(Rc::new);
     let mut course = Course {
         title,
         language,
         shipped_ids,
         load_error: None,
         lessons: parse_groups(&file, Part::Lesson, topics::read_lesson)?,
-        challenges: parse_groups(&file, Part::Challenge, Challenge::try_from_json)?,
+        challenges: parse_groups(&file, Part::Challenge, Challenge::from_json)?,
         linked_challenges: Vec::new(),
         scenarios,
         practice: Part::Practice.items(&file).into_iter().map(parse_set).collect::<Result<_, _>>()?,
@@ -337,7 +337,7 @@ async fn load_linked_challenges(course: &Course) -> Vec<Rc<Challenge>> {
     let mut challenges = Vec::new();
     for request in requests {
         let Ok(text) = fetching::text("", request).await else { continue };
-        challenges.extend(Challenge::try_from_json(&text).map(Rc::new));
+        challenges.extend(Challenge::from_json(&text).map(Rc::new));
     }
     challenges
 }
@@ -394,10 +394,10 @@ pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>
             DeckEntry::File(name) if source.is_empty() => return Err(LoadError::NeedsHost { name }),
             DeckEntry::File(name) => {
                 let text = fetching::text(&name, files::file(&format!("{folder}{}", escape(&name)))).await?;
-                AnySlide::Run(Slide::of(Run::try_from_file(&text).map_err(|error| LoadError::in_file(&name, error))?))
+                AnySlide::Run(Slide::of(Run::from_file(&text).map_err(|error| LoadError::in_file(&name, error))?))
             }
         });
     }
-    let language = declared_language(&json::try_parse(collection.as_bytes())?);
+    let language = declared_language(&json::parse(collection.as_bytes())?);
     Ok(Some(Rc::new(Deck { title, slides, source: source.to_owned(), language })))
 }

@@ -161,7 +161,7 @@ pub fn drafted_challenges() -> impl Iterator<Item = Rc<Challenge>> {
 }
 
 pub fn parse_challenge(draft: &Draft) -> Option<Challenge> {
-    Challenge::try_from_json(&draft.file.to_string()).ok()
+    Challenge::from_json(&draft.file.to_string()).ok()
 }
 
 /// Edits a draft as one undo step. Consecutive edits in the same `text_field` share a step.

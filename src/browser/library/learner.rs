@@ -63,7 +63,7 @@ pub fn solve_challenge(challenge: &Challenge, link: Option<&str>) {
 /// Returns the link with which this student last solved a challenge, unless its scenario has changed since.
 pub fn solved_link(challenge: &Challenge) -> Option<String> {
     let stored_link = store::read(&solution_key(challenge))?;
-    let (recording, _) = link::try_decode(&stored_link).ok()?;
+    let (recording, _) = link::decode(&stored_link).ok()?;
     belongs(challenge, &recording).then_some(stored_link)
 }
 

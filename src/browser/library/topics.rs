@@ -16,18 +16,18 @@ fn key(lesson: &Lesson) -> Vec<String> {
 }
 
 fn remember(lesson: &Lesson, text: &str) {
-    let declared = json::try_parse(text.as_bytes()).ok().and_then(|file| DeclaredTopics::of(&file));
+    let declared = json::parse(text.as_bytes()).ok().and_then(|file| DeclaredTopics::of(&file));
     DECLARED.with_borrow_mut(|all| all.insert(key(lesson), declared));
 }
 
 /// Reads a lesson, and remembers its topics.
 pub fn read_lesson(text: &str) -> Result<Lesson, DocumentError> {
-    Lesson::try_from_json(text).inspect(|lesson| remember(lesson, text))
+    Lesson::from_json(text).inspect(|lesson| remember(lesson, text))
 }
 
 /// Reads a file of any kind. If it is a lesson, remembers its topics.
 pub fn read_document(text: &str) -> Result<Document, DocumentError> {
-    let document = Document::try_from_json(text)?;
+    let document = Document::from_json(text)?;
     if let Document::Lesson(lesson) = &document {
         remember(lesson, text);
     }

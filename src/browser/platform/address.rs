@@ -188,7 +188,7 @@ pub fn course() -> Option<String> {
 
 /// Returns the student ID in the URL. A learning platform passes it so that the page need not ask.
 pub fn student() -> Option<Student> {
-    Student::try_new(&parameter("student")?).ok()
+    Student::new(&parameter("student")?).ok()
 }
 
 /// Returns whether the address asks for the embedded view.

@@ -72,7 +72,7 @@ impl Part {
             return Part::Runs;
         }
         let is_lesson =
-            json::resembles(text) && json::try_parse(text.as_bytes()).is_ok_and(|file| file["steps"].is_array());
+            json::resembles(text) && json::parse(text.as_bytes()).is_ok_and(|file| file["steps"].is_array());
         if is_lesson { Part::Lessons } else { Part::Rest }
     }
 

@@ -80,7 +80,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
         }
         let with_default_episode = Choices { episode: 0, ..(*choices).clone() };
         let names = with_default_episode.with_request(&run, |session, now_us, request, options| {
-            Ok(episode_names(&Figure::try_with(session, now_us, request, options)?))
+            Ok(episode_names(&Figure::with(session, now_us, request, options)?))
         });
         words::episodes(&names.unwrap_or_default())
     });

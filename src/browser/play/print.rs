@@ -24,5 +24,5 @@ pub fn best_figure(player: &Player, state: &ScreenState, title: Option<String>) 
     let mut options = Options::default();
     // A space–time diagram would show a single episode, whereas the rows show the outcome.
     options.best = finished.as_ref().is_none_or(has_storyboard);
-    Ok(Figure::try_with(finished.as_ref().unwrap_or(player.session()), player.shown(), &request, &options)?.svg())
+    Ok(Figure::with(finished.as_ref().unwrap_or(player.session()), player.shown(), &request, &options)?.svg())
 }

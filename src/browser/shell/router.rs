@@ -68,7 +68,7 @@ pub fn route_of(state: &ScreenState, learn: &LearnState, player: &Player) -> Res
                 route = Route { destination: route.destination, ..Route::of_link(solved) };
             }
         }
-        _ if state.has_run() => route.run = Some(player.try_link()?),
+        _ if state.has_run() => route.run = Some(player.link()?),
         _ => {}
     }
     Ok(route)
@@ -200,7 +200,7 @@ fn open_route(cx: &AppContext, route: &Route) -> Result<(), ActionError> {
         (Destination::Workbench(key), None) => enter_workbench(cx, Screen::Workbench(key.clone()), None),
         (Destination::Practice(kind, seed), _) => open_named_practice(cx, kind, seed.as_deref())?,
         (Destination::Page(Page::Histories), _) => {
-            let example = JudgedHistory::try_of_file(clients::words::EXAMPLE)?;
+            let example = JudgedHistory::of_file(clients::words::EXAMPLE)?;
             set_screen(cx, Screen::History(Rc::new(example), None));
         }
         (Destination::Page(page), _) => set_screen(cx, Screen::Page(page.clone())),

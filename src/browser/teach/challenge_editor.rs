@@ -72,7 +72,7 @@ pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
         let draft = draft.clone();
         plan_for(&cx, &challenge::scenario(&draft)?, move |_| {
             challenge::with_quorum_check(&draft, &challenge::proposals(&draft));
-            Review::try_begin(&draft)
+            Review::begin(&draft)
         })
     };
     let leave = cx.on(|cx| navigate(cx, Page::Material));
@@ -234,9 +234,9 @@ fn moves(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario) -
 /// Renders the steps of the lecturer's solution, and a menu for the event at which students take control of the run.
 fn solution(&EditContext { cx, key, draft }: &EditContext<'_>) -> Html {
     // Use a placeholder goal, so that the solution parses even while the draft is incomplete.
-    let challenge = Challenge::try_from_json(&challenge::without_goal(draft).to_string());
+    let challenge = Challenge::from_json(&challenge::without_goal(draft).to_string());
     let Ok(Challenge { solution: Solution::Steps(steps), .. }) = challenge else { return html! {} };
-    let Ok((run, takeover)) = challenge::try_run_of(draft) else { return html! {} };
+    let Ok((run, takeover)) = challenge::run_of(draft) else { return html! {} };
     let option = |moment: challenge::Takeover| {
         html! {
             <option key={format!("{} {takeover}", moment.event)} value={moment.event.to_string()}
@@ -252,7 +252,7 @@ fn solution(&EditContext { cx, key, draft }: &EditContext<'_>) -> Html {
         move |event: Event| {
             let menu: HtmlSelectElement = event.target_unchecked_into();
             let mut outcome = Ok(());
-            edit_draft(key, None, |draft| outcome = challenge::try_set_run(draft, &run, menu.value().parse().ok()));
+            edit_draft(key, None, |draft| outcome = challenge::set_run(draft, &run, menu.value().parse().ok()));
             if outcome.is_err() {
                 menu.set_value(&takeover.to_string());
             }
@@ -321,7 +321,7 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     use_storage();
     let update = use_force_update();
     let key = *number;
-    let review = use_mut_ref(|| Review::try_begin(draft));
+    let review = use_mut_ref(|| Review::begin(draft));
     let advance = {
         let review = review.clone();
         move || review.borrow_mut().as_mut().is_ok_and(Review::advance)

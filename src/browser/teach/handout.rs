@@ -23,7 +23,7 @@ use consensus_presentation::authoring::{self, Draft, Kind};
 use consensus_presentation::collection::Part;
 use consensus_presentation::homework::{Assignment, ClassList, Handout, Sheet, words};
 use consensus_presentation::marks;
-use consensus_presentation::outline::{self, StudentsCopy, StudentsCopyError, try_course_of};
+use consensus_presentation::outline::{self, StudentsCopy, StudentsCopyError, course_of};
 use js_sys::Promise;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -78,7 +78,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     let cx = use_app_context();
     let update = use_force_update();
     let source = &material.source;
-    let shared_copy = use_mut_ref(|| StudentsCopy::try_begin(&material.file));
+    let shared_copy = use_mut_ref(|| StudentsCopy::begin(&material.file));
     let keep_hints = use_state(|| material.hints_by_default);
     let format = use_state(|| HandoutFormat::Page);
     let list = use_state(|| None::<ClassList>);
@@ -117,7 +117,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
         })
     };
     let chosen = *format;
-    let text = copy.try_text(*keep_hints);
+    let text = copy.text(*keep_hints);
     let hand_out = {
         let (cx, material, text, status) = (cx.clone(), material.clone(), text.clone(), status.setter());
         let keep_hints = *keep_hints;
@@ -300,13 +300,13 @@ async fn save_as(
     keep_hints: bool,
 ) -> Result<String, ActionError> {
     let id = material.source.id();
-    let course_json = if id.is_some() { try_course_of(text)? } else { json::try_parse(text.as_bytes())? };
+    let course_json = if id.is_some() { course_of(text)? } else { json::parse(text.as_bytes())? };
     let course = Draft::new(Kind::Course, course_json);
     if matches!(format, HandoutFormat::Page | HandoutFormat::Folder) {
         return Ok(single_file::save_course(&course, format == HandoutFormat::Folder).await?);
     }
     // The other formats do not bundle the built-in items, so add a students' copy of each that the course refers to.
-    let mut handout = Handout::try_begin(&courses::source(text).await?)?;
+    let mut handout = Handout::begin(&courses::source(text).await?)?;
     while handout.advance() {}
     let text = handout.text(keep_hints);
     let course_file_name = course.file_name();

@@ -13,7 +13,7 @@ use crate::route::Page;
 use consensus_engine::learning::Grade;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::class::{Mark, Role, Table};
-use consensus_engine::learning::grade::try_grade_claim;
+use consensus_engine::learning::grade::grade_claim;
 use consensus_presentation::homework::Assignment;
 use consensus_presentation::marks::{Class, Marking, columns, words};
 use std::rc::Rc;
@@ -174,7 +174,7 @@ fn RowMarking(RowMarkingProps { table, assignment, claim_grade, file }: &RowMark
             // Grades a claim. If the model checker was not needed, the challenge itself determines the grade.
             let mut judge = || match (&claim_grade, &challenge) {
                 (Some(grade), _) => Ok(grade.clone()),
-                (None, Some(challenge)) => try_grade_claim(challenge, 1).map_err(|error| error.to_string()),
+                (None, Some(challenge)) => grade_claim(challenge, 1).map_err(|error| error.to_string()),
                 (None, None) => Err(words::NO_SHEET.to_owned()),
             };
             marking.borrow_mut().advance(&table, &mut judge)

@@ -25,7 +25,7 @@ pub struct OpenFileProps {
 pub fn OpenFile(OpenFileProps { label, accept, max_bytes, open }: &OpenFileProps) -> Html {
     let cx = use_app_context();
     let open = open.clone();
-    let open = Callback::from(move |bytes: Vec<u8>| match input::try_text(&bytes) {
+    let open = Callback::from(move |bytes: Vec<u8>| match input::text(&bytes) {
         Ok(text) => open.emit(text.into_owned()),
         Err(error) => show_error(&cx, error),
     });
@@ -115,7 +115,7 @@ pub fn OpenFiles(OpenFilesProps { label, accept, max_bytes, class, multiple, ope
 }
 
 async fn read(files: &[File], size_limit: usize) -> Files {
-    input::try_check_size(files.iter().map(|file| file.size() as u64).sum(), size_limit)?;
+    input::check_size(files.iter().map(|file| file.size() as u64).sum(), size_limit)?;
     let mut contents = Vec::new();
     for file in files {
         let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| ReadError::Unreadable)?;

@@ -53,7 +53,7 @@ pub fn follow_stage(cx: &AppContext, steps: &Steps) {
     if bench.tests.failure_reported || bench.summary.is_testing() {
         return;
     }
-    let Ok(link) = Playback::of(cx).query(Player::try_link) else { return };
+    let Ok(link) = Playback::of(cx).query(Player::link) else { return };
     if bench.shows(&code) {
         set_failing_run(cx, Some(link.clone()));
     }
@@ -179,7 +179,7 @@ pub fn start_run(cx: &AppContext, code: &str, autoplay: Autoplay) {
     let bench = current_bench(cx);
     let manual = Playback::of(cx).read(|session, _| session.world().network().manual());
     let reuse_scenario = bench.tests.reuse_scenario && running_code(cx).is_some() && !manual;
-    let previous_run = if reuse_scenario { Playback::of(cx).query(Player::try_link).ok() } else { None };
+    let previous_run = if reuse_scenario { Playback::of(cx).query(Player::link).ok() } else { None };
     let show_error = |sentence| show_code_error(cx, &ProgramFailure { sentence, line: None }, code);
     let exercise = bench.task.exercise.as_ref();
     let recording = match consensus_workbench::initial_recording(code, exercise, previous_run.as_deref()) {

@@ -52,14 +52,14 @@ impl Task {
         } else {
             return Err(unknown());
         };
-        let exercise = Exercise::try_from_json(bytes)?;
+        let exercise = Exercise::from_json(bytes)?;
         let starter = exercise.starter.clone();
         Ok(Task { key: key.to_owned(), exercise: Some(exercise), starter, is_built_in: entry.is_some() })
     }
 
     /// Saves an exercise file in the browser, so that it survives a reload, and returns its key.
     pub fn store(bytes: &[u8]) -> Result<String, ExerciseError> {
-        let key = format!("{LOCAL_FILE_PREFIX}{}", Exercise::try_from_json(bytes)?.id);
+        let key = format!("{LOCAL_FILE_PREFIX}{}", Exercise::from_json(bytes)?.id);
         Work::update(&key, |work| work.file = Some(bytes.iter().copied().map(char::from).collect()));
         Ok(key)
     }

@@ -198,7 +198,7 @@ fn start_trial(
     let keep_cluster_size = running_code(&cx).is_some() && only_phase.is_none();
     let nodes = if keep_cluster_size { Some(cx.get::<PlayState>().scenario.nodes) } else { None };
     let options = TrialOptions { exercise: bench.task.exercise.as_ref(), scope, first: retry.as_deref(), nodes };
-    let mut trial = match Trial::try_new(&code, options) {
+    let mut trial = match Trial::new(&code, options) {
         Ok(trial) => trial,
         Err(error) => {
             return announce_summary(&cx, Summary::new(words::NOT_TESTED, &words::capitalised(&error.to_string())));
@@ -241,7 +241,7 @@ fn run_time_slice(trial: &mut Trial, only_phase: Option<Stage>) -> ControlFlow<O
 /// Returns the number of steps in the verdict's failing run, if it has one.
 fn failing_run_length(verdict: &Verdict) -> Option<u32> {
     let failure = verdict.failure.as_ref()?;
-    let (recording, _) = link::try_decode(failure.link.as_ref()?).ok()?;
-    let session = Session::try_open(recording).ok()?;
+    let (recording, _) = link::decode(failure.link.as_ref()?).ok()?;
+    let session = Session::open(recording).ok()?;
     Some(steps::count(session.world()))
 }

@@ -12,7 +12,7 @@ use test_support::effort::TestEffort;
 const MAX_EVENTS: u32 = 4000;
 
 pub fn trace(scenario: Scenario) -> Vec<String> {
-    let world = Session::start(Recording::from_file(scenario.to_json().as_bytes()).unwrap().0).unwrap();
+    let world = Session::initial_world(Recording::from_file(scenario.to_json().as_bytes()).unwrap().0).unwrap();
     JsonLines::new(world, MAX_EVENTS).map(|line| line + "\n").collect()
 }
 
@@ -73,7 +73,7 @@ fn each_variant_breaks_its_own_rule() {
             other => panic!("{other} has no expected rule"),
         };
         let name = format!("raft-{}", variant.id);
-        let lines = trace(library::find(&name).unwrap().scenario().unwrap());
+        let lines = trace(library::find(&name).unwrap().try_scenario().unwrap());
         let finding = read(&[&lines.concat()]).unwrap().audit().finding;
         assert_eq!(finding.map(|finding| (finding.rule, finding.scenario)), rule.zip(Some(&*name)), "{name}");
     }

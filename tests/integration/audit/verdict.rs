@@ -167,7 +167,7 @@ fn failing_logs() -> Vec<String> {
         let events = text.lines().filter_map(|line| serde_json::from_str::<Value>(&line[line.find('{')?..]).ok());
         logs.extend(FORMATS.map(|format| events.clone().map(|event| format(event) + "\n").collect::<String>()));
     }
-    logs.push(runs::trace(library::find("raft-volatile-term-and-vote").unwrap().scenario().unwrap()).concat());
+    logs.push(runs::trace(library::find("raft-volatile-term-and-vote").unwrap().try_scenario().unwrap()).concat());
     for log in &logs {
         assert_eq!(verdict(log), Verdict::Violated, "{log}");
     }

@@ -2,7 +2,7 @@
 //! Run it with `cargo bench --bench linearizable`.
 #![allow(clippy::disallowed_types, reason = "a benchmark reads the wall clock")]
 
-use consensus_engine::properties::linearizable::{check, try_parse};
+use consensus_engine::properties::linearizable::{check, parse};
 use std::time::Instant;
 use test_support::random_histories::{self, Problem};
 
@@ -10,7 +10,7 @@ use test_support::random_histories::{self, Problem};
 fn bench_slowest(name: &str, generate_history: fn(&Problem) -> String, shape: Problem) {
     let histories = (0..12).map(|seed| generate_history(&Problem { seed, ..shape }));
     let times = histories.map(|jsonl| {
-        let history = try_parse(&jsonl).expect("a history");
+        let history = parse(&jsonl).expect("a history");
         let start = Instant::now();
         assert!(check(&history).linearizable.is_some(), "{shape:?}");
         start.elapsed()

@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 fn runs() -> impl Iterator<Item = Session> {
     let seeds = registry::ALL.iter().flat_map(|protocol| (0..3).map(move |seed| (*protocol, seed)));
     seeds.map(|(protocol, seed)| {
-        let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+        let mut session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
         while session.head().events() < 400 && session.step() {
             for _ in 0..if session.head().events().is_multiple_of(23) { 2 } else { 0 } {
                 let newest = session.head().in_flight().map(|(_, flight)| flight.id).max();
@@ -178,7 +178,7 @@ fn the_clocks_follow_a_growing_run_a_branch_and_another_run() {
 fn of_25_nodes_only_the_chosen_event_has_a_vector() {
     let scenario = r#"{"version": 1, "protocol": "raft", "nodes": 25, "network": {"model": "partially-synchronous"},
         "stop": {"events": 100}}"#;
-    let mut session = Session::new(Scenario::from_json(scenario).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(scenario).unwrap()).unwrap();
     session.seek(24);
     let vectors = |drawing: Drawing| labels_of(&drawing).iter().filter(|word| word.starts_with('[')).count();
     for (selected, expected) in [(None, 0), (Some(10), 1)] {

@@ -40,7 +40,7 @@ fn symbols_and_labels_do_not_overlap() {
     let effort = TestEffort::new(32, 60);
     for Case { protocol, seed, .. } in cases(effort.seeds()) {
         let mut random = Random::stream(seed, 39);
-        let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+        let mut session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
         let mut diagram = SpacetimeDiagram::default();
         for turn in 0..12 {
             session.seek(random.within(1, 1200) as u32);
@@ -146,7 +146,7 @@ fn the_pointer_finds_the_event_under_it() {
 fn after_an_election(id: &str) -> Session {
     let scenario = setup::with_protocol(&setup::opening(), registry::find(id).unwrap());
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
+    let mut player = Player::new(Session::try_new(scenario).unwrap(), options, || 0.0);
     player.run_to(setup::OPENING_US);
     let leaders = player.session().world().leaderships();
     let (leaderships_before, node) = (leaders.len(), leaders.iter().last().unwrap().node);

@@ -17,7 +17,7 @@ fn run(protocol: &str, nodes: u8, settings: Value, fault: Value, until_ms: u64) 
         "clients": { "count": 3, "operations": 1000, "state_machine": "log", "think_ms": 500, "timeout_ms": 300, "asks_all": true },
         "stop": { "at_ms": 60_000 }
     });
-    let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(file.to_string()).unwrap()).unwrap();
     session.advance(until_ms * 1000);
     session
 }
@@ -75,7 +75,7 @@ fn a_script_has_all_its_messages() {
         "version": 1, "protocol": "paxos", "nodes": 3, "network": { "model": "asynchronous", "scheduler": "manual" },
         "script": script, "stop": { "at_ms": 500 }
     });
-    let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(file.to_string()).unwrap()).unwrap();
     session.run();
     let svg = draw(&session, &spacetime(), &Options::default()).0;
     assert_eq!(texts(&svg, "text").iter().filter(|label| *label == "Accept").count(), 3, "{}", svg_text(&svg));
@@ -85,7 +85,7 @@ fn a_script_has_all_its_messages() {
 #[test]
 fn each_episode_can_be_chosen_on_each_axis() {
     let session = crash("vr", 3, 0, 600.0, 1400);
-    let names = episode_names(&Figure::of(&session, 0, &spacetime()).unwrap());
+    let names = episode_names(&Figure::try_of(&session, 0, &spacetime()).unwrap());
     assert!(names.len() > 3, "{names:?}");
     let choose = |number: usize| options(|options| options.episode = Some(number));
     for (name, number) in names.iter().zip(1..) {
@@ -98,18 +98,24 @@ fn each_episode_can_be_chosen_on_each_axis() {
     let beside_menu = Figure::with(&session, 0, &spacetime(), &choose(2)).unwrap().advice_beside_menu();
     assert!(beside_menu.ends_with(&format!("This is episode 2 of {}.", names.len())), "{beside_menu}");
     let rejection = |request: &Request, number| Figure::with(&session, 0, request, &choose(number)).err().unwrap();
-    assert!([0, names.len() + 1].iter().all(|number| rejection(&spacetime(), *number).contains("numbers 1 to")));
-    assert!(rejection(&Request { from: Some(Moment::Event(0)), ..spacetime() }, 1).contains("its own beginning"));
+    assert!(
+        [0, names.len() + 1].iter().all(|number| rejection(&spacetime(), *number).to_string().contains("numbers 1 to"))
+    );
+    assert!(
+        rejection(&Request { from: Some(Moment::Event(0)), ..spacetime() }, 1)
+            .to_string()
+            .contains("its own beginning")
+    );
 }
 
 fn session_of(fields: Value) -> Session {
-    let mut session = Session::new(Scenario::from_json(fields.to_string()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(fields.to_string()).unwrap()).unwrap();
     session.run();
     session
 }
 
 fn svg(session: &Session, options: &Options) -> String {
-    Figure::try_with(session, session.world().now(), &Request::default(), options).unwrap().svg()
+    Figure::with(session, session.world().now(), &Request::default(), options).unwrap().svg()
 }
 
 #[test]

@@ -8,7 +8,7 @@ use consensus_figures::figure::{Figure, FigureError, Request};
 fn an_unknown_message_kind_is_reported_with_the_known_ones() {
     let session = shipped("raft-election", 1000);
     let options = options(|options| options.messages = Some(vec!["Prepare".to_owned()]));
-    let error = Figure::try_with(&session, 0, &Request::default(), &options).err().unwrap();
+    let error = Figure::with(&session, 0, &Request::default(), &options).err().unwrap();
     let FigureError::UnknownMessageKind { name, known, .. } = error else { panic!("{error}") };
     assert_eq!(name, "Prepare");
     assert_eq!(known[0], "RequestVote");

@@ -25,7 +25,8 @@ fn a_leaders_line_ends_at_its_crash() {
     for id in ["raft", "multi-paxos", "zab", "vr", "pbft"] {
         // These times cover each phase of a command.
         for later_ms in (0..160).step_by(8) {
-            let mut session = Session::new(setup::first_run(&setup::opening(), registry::find(id).unwrap())).unwrap();
+            let mut session =
+                Session::try_new(setup::first_run(&setup::opening(), registry::find(id).unwrap())).unwrap();
             session.advance(setup::OPENING_US + later_ms * 1000);
             let leader = session.world().leaderships().last().unwrap().node;
             session.perform(Verb::Crash { node: leader });

@@ -24,17 +24,17 @@ use roxmltree::Document;
 use serde_json::json;
 
 fn shipped(name: &str, until_ms: u64) -> Session {
-    let mut session = Session::new(library::find(name).expect(name).scenario().unwrap()).unwrap();
+    let mut session = Session::try_new(library::find(name).expect(name).try_scenario().unwrap()).unwrap();
     session.advance(until_ms * 1000);
     session
 }
 
 fn svg(session: &Session, request: &Request) -> String {
-    Figure::of(session, 0, request).unwrap().svg()
+    Figure::try_of(session, 0, request).unwrap().svg()
 }
 
 fn mermaid(session: &Session, request: &Request) -> Result<String, String> {
-    Figure::of(session, 0, request)?.mermaid()
+    Figure::try_of(session, 0, request).map_err(|error| error.to_string())?.mermaid().map_err(|error| error.to_string())
 }
 
 fn from(ms: u64) -> Request {
@@ -76,7 +76,7 @@ fn assert_plain(svg: &str) {
 #[test]
 fn every_shipped_scenario_has_plain_figures_from_its_first_event_on() {
     for shipped in library::all() {
-        let mut session = Session::new(shipped.scenario().unwrap()).unwrap();
+        let mut session = Session::try_new(shipped.try_scenario().unwrap()).unwrap();
         for event in [0, 20, 300] {
             session.seek(event);
             let broken = session.world().monitor().violated().is_some();
@@ -227,7 +227,7 @@ fn a_range_names_new_and_ongoing_faults() {
 #[test]
 fn a_long_range_says_what_it_leaves_out() {
     let session = shipped("raft-split-brain", 12_000);
-    let whole = Figure::of(&session, 0, &from(0)).unwrap();
+    let whole = Figure::try_of(&session, 0, &from(0)).unwrap();
     assert!(svg_text(&whole.svg()).contains("other routine messages are not drawn"));
     assert!(whole.advice()[0].starts_with("Only "), "{:?}", whole.advice());
     assert!(svg_text(&svg(&session, &from(11_900))).contains("Heartbeats are not drawn"));
@@ -248,7 +248,10 @@ fn the_requested_end_is_independent_of_the_cursor() {
     assert_eq!(svg(&bare, &spacetime()), svg(&early, &spacetime()));
     let beyond = Request { to: Some(Moment::Time(99_000_000)), ..Request::default() };
     assert_eq!(svg(&early, &beyond), svg(&shipped("raft-split-brain", 99_000), &Request::default()));
-    assert!(Figure::of(&early, 0, &from(2000)).is_err_and(|error| error.contains("must begin before its end")));
+    assert!(
+        Figure::try_of(&early, 0, &from(2000))
+            .is_err_and(|error| error.to_string().contains("must begin before its end"))
+    );
 }
 
 #[test]
@@ -261,7 +264,7 @@ fn markup_is_escaped() {
             "script": (0..3).map(|node| json!({ "at_ms": if protocol == "raft" { 900 } else { 0 }, "do": "propose", "node": node, "value": value })).collect::<Vec<_>>(),
             "stop": { "at_ms": 1000 }
         });
-        let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+        let mut session = Session::try_new(Scenario::try_from_json(file.to_string()).unwrap()).unwrap();
         session.run();
         for request in [Request::default(), from(0)] {
             let svg = svg(&session, &request);

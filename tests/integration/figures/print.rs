@@ -122,7 +122,7 @@ fn any_range_of_any_run_can_be_read() {
     let mut incomplete = Vec::new();
     for Case { protocol, seed, .. } in cases(TestEffort::new(32, 120).seeds()) {
         let mut random = Random::stream(seed, 39);
-        let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+        let mut session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
         session.seek(random.within(1, 900) as u32);
         let first = session.world().events().saturating_sub(random.within(1, 120) as u32);
         let steps = [None, Some(true), Some(false)][random.below(3) as usize];
@@ -165,7 +165,7 @@ fn ben_or_shows_its_coins_and_the_messages_that_count() {
 
 #[test]
 fn floodset_shows_which_broadcasts_are_cut_short() {
-    let diagram = Figure::of(&finished("floodset-rounds"), 0, &Request::default()).unwrap().mermaid().unwrap();
+    let diagram = Figure::try_of(&finished("floodset-rounds"), 0, &Request::default()).unwrap().mermaid().unwrap();
     let receivers = |label: &str| diagram.matches(label).count();
     assert_eq!([receivers("Flood(round 1, red)"), receivers("Flood(round 1, green)")], [1, 3], "{diagram}");
     assert!(diagram.contains("n1-xn0: Flood(round 1, green)"), "{diagram}");
@@ -187,7 +187,10 @@ fn heartbeats_and_kinds_of_message_can_be_chosen() {
     assert!(votes.contains("Only RequestVote messages are drawn") && !votes.contains("Response"), "{votes}");
     let unknown = options(|options| options.messages = Some(vec!["Prepare".to_owned()]));
     let rejection = Figure::with(&session, 0, &Request::default(), &unknown).err().unwrap();
-    assert!(rejection.starts_with("Raft has no message \"Prepare\"; its messages are RequestVote, "), "{rejection}");
+    assert!(
+        rejection.to_string().starts_with("Raft has no message \"Prepare\"; its messages are RequestVote, "),
+        "{rejection}"
+    );
     let rows = Request { kind: Some(Kind::Rows), ..Request::default() };
     assert!(Figure::with(&session, 0, &rows, &options(|options| options.bare = true)).is_err());
 }
@@ -293,8 +296,9 @@ fn the_title_of_an_opening_does_not_describe_another_moment() {
 #[test]
 fn the_default_diagram_of_a_byzantine_scenario_shows_the_equivocation_and_its_outcome() {
     let mut seen = 0;
-    for scenario in
-        library::all().chain(library::BUGS).filter(|shipped| shipped.scenario().unwrap().setup().has_byzantine_nodes())
+    for scenario in library::all()
+        .chain(library::BUGS)
+        .filter(|shipped| shipped.try_scenario().unwrap().setup().has_byzantine_nodes())
     {
         let outcome = if scenario.stem == "pbft-lying-primary" { "NEW-VIEW" } else { "Broken: " };
         let usual = svg_text(&draw(&finished(scenario.stem), &spacetime(), &Options::default()).0);

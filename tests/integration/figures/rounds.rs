@@ -65,7 +65,7 @@ fn rounds_can_be_asked_for_and_say_when_they_cannot_be_drawn() {
     let (_, advice) = draw(&session, &Request { to: Some(Moment::Event(1)), ..spacetime() }, &rounds);
     assert!(advice.iter().any(|message| message.starts_with("The axis does not show rounds")), "{advice:?}");
     let both = Figure::with(&session, 0, &Request { steps: Some(true), ..from(0) }, &rounds);
-    assert!(both.is_err_and(|message| message.contains("one axis")));
+    assert!(both.is_err_and(|message| message.to_string().contains("one axis")));
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn no_text_in_the_diagram_covers_another_one() {
     for Case { protocol, seed, .. } in cases(effort.seeds()) {
         let mut random = Random::stream(seed, 51);
         let (mut session, mut diagram) =
-            (Session::new(swarm::generate(protocol, "correct", seed)).unwrap(), SpacetimeDiagram::default());
+            (Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap(), SpacetimeDiagram::default());
         for turn in 0..6 {
             session.seek(random.within(1, 1200) as u32);
             let mut window = window(&session, 1, false, random.within(300, 1500) as f64);

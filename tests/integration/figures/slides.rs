@@ -154,7 +154,7 @@ fn scripted(protocol: &str, script: Value, until_ms: u64) -> Session {
         "version": 1, "protocol": protocol, "nodes": 5, "seed": 1, "script": script,
         "network": { "model": "partially-synchronous" }, "stop": { "at_ms": until_ms }
     });
-    let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(file.to_string()).unwrap()).unwrap();
     session.run();
     session
 }

@@ -13,7 +13,7 @@ fn a_title_keeps_the_case_of_a_command() {
                 "version": 1, "title": title, "protocol": "raft", "nodes": 3, "network": {"model": "synchronous"},
                 "script": [{"at_ms": 2000, "do": "propose", "node": "leader", "value": command}], "stop": {"at_ms": 2500}
             });
-            let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
+            let mut session = Session::try_new(Scenario::try_from_json(scenario.to_string()).unwrap()).unwrap();
             session.advance(2_500_000);
             let titles = texts(&svg(&session, &spacetime()), "title");
             assert!(titles[0].starts_with(&format!("“{command}” is committed")), "{titles:?}");

@@ -15,11 +15,11 @@ use std::rc::Rc;
 
 fn player(scenario: Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    Player::new(Session::new(scenario).unwrap(), options, || 0.0)
+    Player::new(Session::try_new(scenario).unwrap(), options, || 0.0)
 }
 
 fn bug_scenario(protocol: &str, variant: &str) -> Scenario {
-    library::bug(protocol, variant).unwrap().scenario().unwrap()
+    library::bug(protocol, variant).unwrap().try_scenario().unwrap()
 }
 
 #[test]

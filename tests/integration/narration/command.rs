@@ -19,7 +19,7 @@ fn player(protocol: &'static AnyProtocol) -> Player {
     let mut scenario = setup::run_of(protocol, Model::Synchronous, 5, 113);
     scenario.script.clear();
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
+    let mut player = Player::new(Session::try_new(scenario).unwrap(), options, || 0.0);
     player.run_to(setup::OPENING_US);
     player
 }
@@ -150,7 +150,7 @@ fn the_claims_about_a_command_hold_in_random_runs() {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
     let mut checked = 0;
     for (protocol, seed) in chart::protocols().flat_map(|protocol| (0..6).map(move |seed| (protocol, seed))) {
-        let session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+        let session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
         let mut player = Player::new(session, options, || 0.0);
         player.run_to(300_000 * seed);
         let Ok(verb) = input::proposal(player.session().world(), "x + 1", None) else { continue };
@@ -251,7 +251,7 @@ fn the_visitors_command_is_narrated_among_others_and_after_a_crash() {
 fn a_run_with_equal_delays_is_narrated_automatically() {
     for (name, is_narrated) in [("pbft-normal-case", true), ("pbft-first-run", false)] {
         let mut player = player(registry::find("pbft").unwrap());
-        player.start(&library::find(name).unwrap().scenario().unwrap()).unwrap();
+        player.start(&library::find(name).unwrap().try_scenario().unwrap()).unwrap();
         player.play();
         player.tell_even_rounds();
         player.pause();

@@ -11,5 +11,5 @@ mod reasons;
 
 /// Returns whether a protocol has a view of its own, and is therefore not narrated in generic terms.
 fn has_view(protocol: &consensus_engine::protocol::ProtocolInfo) -> bool {
-    consensus_views::protocols::find(protocol).id == protocol.id
+    consensus_views::protocols::view(protocol).id == protocol.id
 }

@@ -9,7 +9,7 @@ use consensus_player::timeline::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
 
 fn session(stem: &str) -> Session {
-    let mut session = Session::new(library::find(stem).expect(stem).scenario().expect(stem)).expect(stem);
+    let mut session = Session::try_new(library::find(stem).expect(stem).try_scenario().expect(stem)).expect(stem);
     moment::open(&mut session);
     session
 }

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 fn no_panel_shows_the_raw_name_of_a_command() {
     let mut wrong = BTreeSet::new();
     for entry in library::all().chain(library::BUGS) {
-        let mut session = Session::new(entry.scenario().unwrap()).unwrap();
+        let mut session = Session::try_new(entry.try_scenario().unwrap()).unwrap();
         for event in (0..400).step_by(57).skip(1) {
             session.seek(event);
             let world = session.world();

@@ -172,7 +172,7 @@ fn undo_names_one_click_and_takes_back_all_its_interventions() {
 fn the_limit_of_a_challenge_holds_within_one_click() {
     let challenge = Challenge::from_json(include_str!("../../../www/challenges/one-crash-and-stuck.json")).unwrap();
     let mut player = player_of(&challenge.scenario);
-    player.obey(challenge.into());
+    player.set_challenge(challenge.into());
     let outcome = changes::act_together(&mut player, &[crash(0), crash(1)].map(Action::Step));
     assert!(matches!(outcome, changes::Outcome::Forbidden(_)), "{outcome:?}");
     assert_eq!(player.session().interventions().len(), 1);
@@ -203,7 +203,7 @@ fn starting_again_returns_to_the_first_screen_of_every_protocol_and_network() {
 
 #[test]
 fn an_authored_scenario_starts_again_with_its_script() {
-    let storm = library::shipped("storm-raft").unwrap().scenario().unwrap();
+    let storm = library::shipped("storm-raft").unwrap().try_scenario().unwrap();
     let mut player = player_of(&storm);
     assert!(!changes::can_start_again(&player));
     perform(&mut player, [Verb::Pause { node: NodeId(0) }]);
@@ -258,7 +258,7 @@ fn a_dropped_message_is_lost_or_marked_as_retransmitted() {
     for links in [Links::InOrder, Links::AnyOrder] {
         let mut scenario = setup::opening();
         scenario.network.links = links;
-        let mut session = Session::new(scenario).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         assert!(session.step_until(1000, |world| world.in_flight().any(|(_, flight)| flight.from != flight.to)));
         let id = session.world().in_flight().find(|(_, flight)| flight.from != flight.to).unwrap().1.id;
         assert!(!arrival::is_retransmitted(session.world(), id));
@@ -278,7 +278,7 @@ fn a_listed_message_arrives_unless_the_list_names_an_obstacle() {
         (Verb::Partition { groups: vec![NodeSet::of(node)] }, Obstacle::CutLink),
     ];
     for (fault, expected) in faults {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         assert!(session.step_until(1000, |world| world.in_flight().any(|(_, flight)| flight.to == node)));
         assert!(session.act(Action::Step(fault)));
         let before = session.world().clone();

@@ -98,8 +98,8 @@ fn one_drag_is_one_step_of_undo_and_a_link_has_it_all() {
         before.push((name, hash(&player)));
         drag(&mut player, &turns);
         play(&mut player, 1);
-        let (recording, _) = link::try_decode(&player.try_link().unwrap()).unwrap();
-        assert_eq!(Session::try_open(recording).unwrap().world().trace().hash(), hash(&player));
+        let (recording, _) = link::decode(&player.link().unwrap()).unwrap();
+        assert_eq!(Session::open(recording).unwrap().world().trace().hash(), hash(&player));
     }
     for (name, earlier_hash) in before.into_iter().rev() {
         assert_eq!(changes::undo_label(&player), Some(format!("Undo: {name}")));

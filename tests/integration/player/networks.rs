@@ -63,7 +63,7 @@ fn lost(world: &World) -> u64 {
 /// Returns the player after `seconds` on the screen at the default speed, or once the run has stopped.
 fn watch(scenario: &Scenario, seconds: u32) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario.clone()).unwrap(), options, || 0.0);
+    let mut player = Player::new(Session::try_new(scenario.clone()).unwrap(), options, || 0.0);
     player.start(scenario).unwrap();
     play(&mut player, seconds);
     player
@@ -114,7 +114,7 @@ fn fifteen_seconds_tell_the_three_networks_apart() {
 
 /// Returns whether a timeout makes a node abandon a live leader between the scenario's opening and `until`.
 fn suspects_live_leader(scenario: &Scenario, until: u64) -> bool {
-    let mut session = Session::new(scenario.clone()).unwrap();
+    let mut session = Session::try_new(scenario.clone()).unwrap();
     session.advance(scenario.opens_at_us.unwrap());
     let leaders = |world: &World| NodeId::all(5).map(|node| world.cluster().summary(node)?.leader).collect::<Vec<_>>();
     loop {
@@ -138,7 +138,7 @@ fn one_click_stalls_a_log_and_another_ends_the_stall() {
     let mut leaks = Vec::new();
     for protocol in registry::ALL.iter().filter(|protocol| protocol.has_failover()) {
         for (nodes, model) in [3, 5].into_iter().flat_map(|nodes| [(nodes, MODELS[1]), (nodes, MODELS[2])]) {
-            let mut session = Session::new(setup::run_of(protocol, model, nodes, 113)).unwrap();
+            let mut session = Session::try_new(setup::run_of(protocol, model, nodes, 113)).unwrap();
             let name = format!("{} {model:?} {nodes}", protocol.id);
             // The commands that were sent after the click and are committed at the time `ms`.
             let committed = |session: &mut Session, ms: u64| {
@@ -173,7 +173,7 @@ fn the_run_of_each_cell_shows_its_point() {
         let (cell, scenario) = (trial.cell(), trial.example());
         let name = format!("{} {:?} {}: {:?}", cell.protocol.id, cell.model, cell.crash, trial.point());
         assert_eq!((scenario.protocol, scenario.network.model), (cell.protocol, cell.model));
-        let mut session = Session::new(scenario.checked().expect(&name)).unwrap();
+        let mut session = Session::try_new(scenario.checked().expect(&name)).unwrap();
         session.advance(trial.span().max(8_000_000));
         let world = session.world();
         let (progress, crashes) = (progress(world), events(world, EventKind::Crash));
@@ -297,7 +297,7 @@ fn on_the_map_one_liar_forks_every_log_but_pbft() {
         let is_tolerant = cell.protocol.tolerates_byzantine_faults();
         assert_eq!(results.violated() == 0, is_tolerant, "{name}");
         assert!(!is_tolerant || cell.model == Model::Asynchronous || results.stalled() == 0, "{name}");
-        let mut session = Session::new(cell.trial(false).with_liar(true).example()).unwrap();
+        let mut session = Session::try_new(cell.trial(false).with_liar(true).example()).unwrap();
         session.advance(LIMIT_US);
         assert_eq!(
             (session.world().byzantine_nodes().len(), session.world().monitor().violated().is_none()),
@@ -346,7 +346,7 @@ fn each_square_of_the_map_shows_what_theory_predicts() {
 fn a_newly_chosen_protocol_starts_with_a_fault_free_run() {
     for protocol in registry::ALL {
         let scenario = setup::first_run(&setup::opening(), protocol);
-        let mut session = Session::new(scenario.checked().unwrap()).unwrap();
+        let mut session = Session::try_new(scenario.checked().unwrap()).unwrap();
         session.advance(5_000_000);
         let (world, name) = (session.world(), protocol.id);
         assert!(!progress(world).is_empty() && world.monitor().violated().is_none(), "{name}");
@@ -365,7 +365,7 @@ fn a_newly_chosen_protocol_starts_with_a_fault_free_run() {
 #[test]
 fn delays_and_clocks_become_relevant_only_after_a_timing_fault() {
     let after = |verb| {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.advance(setup::OPENING_US);
         assert!(session.perform(verb));
         session.advance(setup::OPENING_US + 200_000);
@@ -425,7 +425,7 @@ fn other_than(model: Model) -> Model {
 fn only_a_protocol_outside_its_model_has_a_note_and_only_an_unsafe_one_a_warning() {
     for protocol in registry::ALL {
         for model in MODELS {
-            let session = Session::new(setup::run_of(protocol, model, 4, 1)).unwrap();
+            let session = Session::try_new(setup::run_of(protocol, model, 4, 1)).unwrap();
             let note = network::words::note(protocol, Timing::Kept, Outlook::of(session.world(), Timing::Kept));
             let expected_warning = match (protocol.timing, model) {
                 (TimingModel::Synchronous, Model::PartiallySynchronous | Model::Asynchronous) => Some(true),

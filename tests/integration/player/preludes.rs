@@ -23,8 +23,8 @@ fn opening_runs(id: &str) -> Vec<Scenario> {
 /// Plays a run at the initial speed for 15 s, or until `is_over` returns true for a frame.
 fn watch(scenario: &Scenario, mut is_over: impl FnMut(&World) -> bool) -> Player {
     let options = ViewOptions { columns: 4, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario.clone()).unwrap(), options, || 0.0);
-    player.try_start(scenario).unwrap();
+    let mut player = Player::new(Session::try_new(scenario.clone()).unwrap(), options, || 0.0);
+    player.start(scenario).unwrap();
     player.play();
     for now in (0..WATCHED_MS).step_by(16) {
         player.advance(now.into());
@@ -154,9 +154,9 @@ fn a_fixed_delay_applies_to_its_links_and_stays_within_the_model() {
                            {{"do": "fix-delay", "from": 0, "to": 3, "ms": 9}}, {{"do": "fix-delay", "to": 3, "ms": 0}},
                            {{"do": "propose", "node": 0, "value": "a"}}]}}"#
         );
-        let scenario = Scenario::from_json(text).unwrap();
+        let scenario = Scenario::try_from_json(text).unwrap();
         assert_eq!(scenario.checked().as_ref(), Ok(&scenario));
-        let mut session = Session::new(scenario).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.advance(900);
         Vec::from_iter(session.world().in_flight().map(|(_, flight)| (flight.arrives_at - flight.sent_at) / 1000))
     };

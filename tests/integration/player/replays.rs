@@ -214,7 +214,7 @@ fn a_replay_that_also_ends_a_slowdown_is_not_named_after_its_timeouts() {
     let scenario = json!({"version": 1, "protocol": "raft", "nodes": 3, "network": {"model": "partially-synchronous"},
         "settings": {"preset": "figure-2", "election_timeout_ms": [300, 300]}, "stop": {"at_ms": 60_000},
         "clients": {"count": 1, "operations": 1000}, "script": [slow(0), slow(1), slow(2)]});
-    let mut player = player_of(&Scenario::from_json(scenario.to_string()).unwrap());
+    let mut player = player_of(&Scenario::try_from_json(scenario.to_string()).unwrap());
     assert_eq!(play(&mut player, 5), 0);
     let replays = changes::stall_replays(&player);
     let labels: Vec<_> = replays.iter().map(|replay| replay.label).collect();
@@ -245,7 +245,7 @@ fn a_skipped_crash_is_listed_while_the_run_is_still_paused() {
 
 #[test]
 fn the_delay_dial_makes_no_message_faster() {
-    let mut player = player_of(&library::find("raft-no-pre-vote").unwrap().scenario().unwrap());
+    let mut player = player_of(&library::find("raft-no-pre-vote").unwrap().try_scenario().unwrap());
     drag(&mut player, &[Turn::Delay(100)]);
     assert_eq!(dials(&player).delay.unwrap().text, "92 to 100 ms");
 }
@@ -358,7 +358,7 @@ fn compare_shows_one_adversary_in_all_three_models() {
 
 #[test]
 fn the_cloudflare_outage_offers_a_replay_in_which_pre_vote_keeps_the_leader() {
-    let mut player = player_of(&library::find("outages/cloudflare-2020").unwrap().scenario().unwrap());
+    let mut player = player_of(&library::find("outages/cloudflare-2020").unwrap().try_scenario().unwrap());
     player.run_to(2_500_000);
     let offer = controls(&mut player).suggestions.pop().unwrap();
     let Try::RestartWith(setting) = offer.what else { panic!("{offer:?}") };

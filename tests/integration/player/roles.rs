@@ -20,7 +20,7 @@ use test_support::players::{opening, player_of};
 const LOGS: [&str; 5] = ["raft", "multi-paxos", "zab", "vr", "pbft"];
 
 fn leader(world: &World) -> Option<NodeId> {
-    world.try_node_named(LEADER, NodeState::Up).ok()
+    world.node_named(LEADER, NodeState::Up).ok()
 }
 
 fn wait(player: &mut Player, ms: u64) {
@@ -232,13 +232,13 @@ fn what_follows_taking_over_is_listed() {
 fn compare_repeats_loss_and_a_late_change_of_the_delays() {
     let text = r#"{"version": 1, "protocol": "raft", "nodes": 5, "network": {"model": "asynchronous", "loss": 0.3},
                    "clients": {"count": 3, "operations": 100}, "stop": {"at_ms": 60000}}"#;
-    let mut player = player_of(&Scenario::from_json(text).unwrap());
+    let mut player = player_of(&Scenario::try_from_json(text).unwrap());
     assert_eq!(FaultChoice::offered(&player.session().recording(), Kind::Protocols)[0], FaultChoice::Own);
 
     let mut scenario = player.session().scenario().clone();
     let late = Lateness { share_ppm: 1_000_000, min_us: 50_000, max_us: 150_000 };
     setup::insert_step(&mut scenario, 16_000_000, Verb::Destabilize(late));
-    player.try_start(&scenario).unwrap();
+    player.start(&scenario).unwrap();
     let comparing = Comparing::new(player.session().recording(), Kind::Protocols).unwrap();
     assert_eq!(comparing.comparison.span, 19_000_000);
     assert!(
@@ -253,7 +253,7 @@ fn compare_does_not_say_that_the_network_stabilises_before_its_adversary_starts(
                    "script": [{"at_ms": 1000, "do": "destabilize", "min_ms": 1000, "max_ms": 1600},
                               {"at_ms": 2000, "do": "stabilize"}, {"at_ms": 5000, "do": "start-adversary"},
                               {"at_ms": 8000, "do": "stop-adversary"}]}"#;
-    let comparing = Comparing::new(Recording::new(Scenario::from_json(text).unwrap()), Kind::Protocols).unwrap();
+    let comparing = Comparing::new(Recording::new(Scenario::try_from_json(text).unwrap()), Kind::Protocols).unwrap();
     let conditions = internal::conditions(&comparing, 0);
     assert!(conditions.contains("Timeout") && !conditions.contains("stabilises"), "{conditions}");
 }
@@ -322,7 +322,7 @@ fn compare_does_not_claim_the_same_faults_if_a_run_lacks_one() {
     let text = r#"{"version": 1, "protocol": "vr", "nodes": 5, "network": {"model": "partially-synchronous"},
                    "clients": {"count": 3, "operations": 100}, "stop": {"at_ms": 60000},
                    "script": [{"at_ms": 20, "do": "crash", "node": "leader"}]}"#;
-    let comparing = compare(player_of(&Scenario::from_json(text).unwrap()).session().recording());
+    let comparing = compare(player_of(&Scenario::try_from_json(text).unwrap()).session().recording());
     // Raft has not elected a leader by then.
     assert!(internal::headline(&comparing, Kind::Protocols).1.starts_with("Not every protocol gets the same faults."));
 }
@@ -335,7 +335,7 @@ fn compare_crashes_a_node_of_the_larger_side_even_before_that_has_a_leader() {
         "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
         "clients": {"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
         "script": [{"at_ms": 2000, "do": "partition", "groups": [[2, 3]]}, {"at_ms": 2250, "do": "crash", "node": 1}]}"#;
-    let comparing = compare(Recording::new(Scenario::from_json(text).unwrap()));
+    let comparing = compare(Recording::new(Scenario::try_from_json(text).unwrap()));
     let mut remarks = Vec::new();
     for (index, bar) in comparing.comparison.bars.iter().enumerate() {
         if LOGS.contains(&bar.scenario.protocol.id) {
@@ -354,7 +354,7 @@ fn with_byzantine_node(protocol: &str, liar: u8, script: &str) -> Scenario {
         "network": {{"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "links": "in-order"}},
         "clients": {{"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true}}}}"#
     );
-    Scenario::from_json(&text).unwrap()
+    Scenario::try_from_json(&text).unwrap()
 }
 
 #[test]
@@ -430,7 +430,7 @@ fn against_adversary(model: &str, script: &str) -> Recording {
         r#"{{"version": 1, "protocol": "raft", "nodes": 3, "network": {{"model": "{model}"}}, "stop": {{"at_ms": 60000}},
         "clients": {{"count": 3, "operations": 100}}, "script": [{{"at_ms": 2000, "do": "start-adversary"}}, {script}]}}"#
     );
-    Recording::new(Scenario::from_json(&text).unwrap())
+    Recording::new(Scenario::try_from_json(&text).unwrap())
 }
 
 #[test]
@@ -476,7 +476,7 @@ fn compare_counts_the_dots_whose_runs_skip_a_fault() {
     let text = r#"{"version": 1, "protocol": "raft", "nodes": 3, "seed": 1, "network": {"model": "synchronous"},
                    "clients": {"count": 1, "operations": 100}, "stop": {"at_ms": 60000},
                    "script": [{"at_ms": 220, "do": "crash", "node": "leader", "optional": true}]}"#;
-    let scenario = Scenario::from_json(text).unwrap();
+    let scenario = Scenario::try_from_json(text).unwrap();
     let mut comparing = Comparing::new(Recording::new(scenario.clone()), Kind::Networks).unwrap();
     while comparing.advance(10_000) {}
     let mut source = scenario;
@@ -498,8 +498,8 @@ fn compare_counts_the_commits_on_the_shorter_branch_of_a_fork() {
         "clients": {"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
         "script": [{"at_ms": 2916, "do": "crash", "node": 2}, {"at_ms": 4211, "do": "slow", "node": 3, "by_ms": 200}]}"#;
     let mut forked_commits = 0;
-    for bar in compare(Recording::new(Scenario::from_json(text).unwrap())).comparison.bars {
-        let mut session = Session::new(Scenario::clone(&bar.scenario)).unwrap();
+    for bar in compare(Recording::new(Scenario::try_from_json(text).unwrap())).comparison.bars {
+        let mut session = Session::try_new(Scenario::clone(&bar.scenario)).unwrap();
         session.run();
         let world = session.world();
         let honest = NodeId::all(7).filter(|node| !world.byzantine_nodes().contains(*node));

@@ -25,9 +25,9 @@ fn is_outside_model(world: &World) -> bool {
 }
 
 fn assert_link_shows_same_moment(player: &Player, context: &str) {
-    let (recording, _) = link::try_decode(&player.try_link().unwrap()).expect(context);
+    let (recording, _) = link::decode(&player.link().unwrap()).expect(context);
     let mut reader = player.snapshot();
-    reader.try_open(recording).unwrap();
+    reader.open(recording).unwrap();
     assert_eq!((trace_of(&reader), reader.shown()), (trace_of(player), player.shown()), "{context}");
 }
 
@@ -53,8 +53,8 @@ fn random_clicks_violate_nothing_and_can_be_shared_and_undone() {
         let context = format!("seed {}, {}: {:?}", case.seed, case.protocol.id, world.interventions());
         let violation = world.monitor().violated();
         assert!(violation.is_none() || is_outside_model(world), "{violation:?} in {context}");
-        let (recording, _) = link::try_decode(&player.try_link().unwrap()).expect(&context);
-        let shared = Session::try_open(recording).unwrap();
+        let (recording, _) = link::decode(&player.link().unwrap()).expect(&context);
+        let shared = Session::open(recording).unwrap();
         assert_eq!((shared.world().events(), shared.world().trace().hash()), trace_of(&player), "{context}");
         let mut moved = player.snapshot();
         assert_link_shows_same_moment(&moved, &context);

@@ -10,7 +10,7 @@ fn position(protocol: &str, nodes: usize, settings: Value, script: Vec<Value>) -
         "version": 1, "protocol": protocol, "nodes": nodes, "settings": settings, "script": script,
         "network": { "model": "asynchronous", "scheduler": "manual" }, "stop": { "quiescent": true },
     });
-    let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(file.to_string()).unwrap()).unwrap();
     session.run();
     assert_eq!(session.world().ended().map(|end| end.word()), Some("quiescent"));
     Position::capture(session.world())

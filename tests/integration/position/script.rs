@@ -44,7 +44,7 @@ fn state(world: &World) -> Logs {
 
 /// Replays a run, checks what holds for every run, and returns it at its end and at the moment at which it opens.
 fn replay(run: &Run) -> (Session, World) {
-    let mut session = Session::new(Scenario::from_json(&run.scenario).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(&run.scenario).unwrap()).unwrap();
     session.run();
     let end = session.world();
     assert_eq!(end.ended(), Some(&EndReason::Quiescent), "{}", run.scenario);
@@ -59,7 +59,7 @@ fn replay(run: &Run) -> (Session, World) {
 }
 
 fn steps(run: &Run) -> usize {
-    Scenario::from_json(&run.scenario).unwrap().script.len()
+    Scenario::try_from_json(&run.scenario).unwrap().script.len()
 }
 
 fn captions(run: &Run) -> Vec<String> {
@@ -309,7 +309,7 @@ fn a_run_is_idle_at_the_position_and_accepts_many_more_commands() {
     let proposals = (0..200).map(|number| Verb::Propose { node, value: number.to_string() });
     for verb in [Verb::Fire { node, timer }].into_iter().chain(proposals).flat_map(|verb| [verb, Verb::Settle]) {
         assert!(session.perform(verb));
-        session.rest();
+        session.run_pending_events();
     }
     assert_eq!(session.world().cluster().summary(node).unwrap().committed, 212);
     assert!(!session.report().violated());

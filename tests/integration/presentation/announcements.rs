@@ -26,7 +26,7 @@ struct Page {
 impl Page {
     fn new(session: Session, activity: Option<Activity>) -> Page {
         let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-        let mut player = Player::new(Session::new(setup::opening()).unwrap(), options, || 0.0);
+        let mut player = Player::new(Session::try_new(setup::opening()).unwrap(), options, || 0.0);
         player.take(session);
         player.watch(activity.iter().flat_map(Activity::awaited).collect());
         Page { player, announcer: Announcer::new(activity.is_none()), activity, heard: Vec::new() }
@@ -109,7 +109,7 @@ fn answer_correctly(mut progress: LessonProgress) -> Result<(), String> {
 
 fn do_tasks(progress: LessonProgress) -> Result<(), String> {
     let activity = Activity::Lesson(progress);
-    let (solution, tasks) = (activity.solution()?.unwrap(), activity.awaited());
+    let (solution, tasks) = (activity.solution().map_err(|error| error.to_string())?.unwrap(), activity.awaited());
     let (title, manual) = (solution.scenario().title.clone(), solution.world().network().manual());
     let mut page = Page::new(solution, Some(activity));
     if !manual {
@@ -173,9 +173,9 @@ fn a_learner_hears_what_comes_of_each_delivery() {
 
 #[test]
 fn every_slide_announces_its_beginning_and_each_stop_once() {
-    let shipped = library::all().map(|shipped| Slide::of(Run::Scenario(shipped.scenario().unwrap().into())));
+    let shipped = library::all().map(|shipped| Slide::of(Run::Scenario(shipped.try_scenario().unwrap().into())));
     for slide in crate::plans::all_slides().into_iter().chain(shipped) {
-        let mut page = Page::new(Session::new(setup::opening()).unwrap(), None);
+        let mut page = Page::new(Session::try_new(setup::opening()).unwrap(), None);
         match &slide.run {
             Run::Link(text) => page.player.open(link::decode(text).unwrap().0).unwrap(),
             Run::Scenario(scenario) => page.player.start(scenario).unwrap(),

@@ -21,7 +21,7 @@ fn group(nodes: &[u8]) -> NodeSet {
 
 /// Returns the page's initial run, partitioned so that no side has a quorum.
 fn without_a_quorum() -> Session {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     assert!(session.perform(Verb::Partition { groups: vec![group(&[0, 1]), group(&[2, 3]), group(&[4])] }));
     session
@@ -42,7 +42,7 @@ fn reviewed(draft: &Draft) -> Review {
 fn random_run(Case { protocol, model, seed }: Case) -> (Session, Option<u32>) {
     let mut random = Random::stream(seed, 42);
     let nodes = random.within(3, 5) as u8;
-    let mut scenario = setup::calm(default_scenario(protocol, model, nodes, seed));
+    let mut scenario = setup::paced_for_viewing(default_scenario(protocol, model, nodes, seed));
     if let Some(variant) = protocol.variants.get(random.below(40) as usize) {
         scenario.variant = variant.id;
     }
@@ -50,8 +50,8 @@ fn random_run(Case { protocol, model, seed }: Case) -> (Session, Option<u32>) {
     if is_manual {
         (scenario.network.scheduler, scenario.network.links) = (Scheduler::Manual, Default::default());
     }
-    let mut session = Session::new(scenario.checked().unwrap()).unwrap();
-    session.rest();
+    let mut session = Session::try_new(scenario.checked().unwrap()).unwrap();
+    session.run_pending_events();
     let (moves, mut mark) = (random.within(1, if is_manual { 12 } else { 4 }), None);
     for _ in 0..moves {
         if random.chance(200_000) {
@@ -59,7 +59,7 @@ fn random_run(Case { protocol, model, seed }: Case) -> (Session, Option<u32>) {
         }
         let pause = 1000 << random.below(11);
         if is_manual {
-            session.rest()
+            session.run_pending_events()
         } else {
             session.advance(session.world().now() + random.below(pause))
         }
@@ -95,7 +95,7 @@ fn assert_fair(draft: &Draft, name: &str) {
         solved.interventions.iter().all(|intervention| intervention.event >= opens),
         "{name}: a move comes too early in {text}"
     );
-    let mut idle = Session::new(challenge.scenario.clone()).unwrap();
+    let mut idle = Session::try_new(challenge.scenario.clone()).unwrap();
     assert!(!idle.run_until(challenge.goal.clone()), "{name}: doing nothing meets {text}");
     assert_eq!(Draft::from_file(&text).unwrap().text().unwrap(), text, "{name}");
 }
@@ -110,8 +110,11 @@ fn made_from(seed: u64, session: &Session, mark: Option<u32>) -> Option<Goal> {
         Ok(draft) => draft,
         Err(error) => {
             // A script cannot match a message that a node sends to itself.
-            let is_unrepeatable = error.starts_with("A challenge cannot repeat");
-            assert!(is_unrepeatable || [words::NO_MOVE, words::NOTHING_ACHIEVED].contains(&&*error), "{seed}: {error}");
+            let is_unrepeatable = error.to_string().starts_with("A challenge cannot repeat");
+            assert!(
+                is_unrepeatable || [words::NO_MOVE, words::NOTHING_ACHIEVED].contains(&&*error.to_string()),
+                "{seed}: {error}"
+            );
             return None;
         }
     };
@@ -173,13 +176,13 @@ fn a_partition_becomes_no_leader_for_five_seconds() {
 fn a_goal_that_waiting_meets_or_the_solution_misses_is_rejected() {
     let mut draft = no_leader();
     challenge::set_goal(&mut draft, &Goal::Leaders(1));
-    assert_eq!(Review::begin(&draft).unwrap_err(), words::NOTHING_WINS);
+    assert_eq!(Review::begin(&draft).unwrap_err().to_string(), words::NOTHING_WINS);
     challenge::set_goal(&mut draft, &Goal::NoLeader(600_000));
-    assert!(Review::begin(&draft).unwrap_err().starts_with("Your own solution would fail."));
+    assert!(Review::begin(&draft).unwrap_err().to_string().starts_with("Your own solution would fail."));
     challenge::set_goal(&mut draft, &Goal::NoLeader(5000));
     challenge::allow(&mut draft, &GROUPS[0], true);
     challenge::allow(&mut draft, GROUPS.iter().find(|group| group.verbs.contains(&"heal")).unwrap(), false);
-    assert!(Review::begin(&draft).unwrap_err().contains("partition is not allowed"));
+    assert!(Review::begin(&draft).unwrap_err().to_string().contains("partition is not allowed"));
 }
 
 #[test]
@@ -203,10 +206,10 @@ fn generated_texts_follow_the_goal_and_edited_texts_are_kept() {
 
 #[test]
 fn actions_before_the_mark_become_part_of_the_scenario() {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(1_000_000);
     session.perform(Verb::Crash { node: NodeId(0) });
-    session.rest();
+    session.run_pending_events();
     session.perform(Verb::Crash { node: NodeId(1) });
     session.advance(2_000_000);
     let mark = session.world().events();
@@ -227,8 +230,10 @@ fn actions_before_the_mark_become_part_of_the_scenario() {
 fn the_faults_of_a_shipped_scenario_become_the_solution() {
     let (mut made, mut goals, mut not_reproduced) = (0, BTreeSet::new(), Vec::new());
     for shipped in library::all().chain(library::BUGS) {
-        let scenario: Scenario = shipped.scenario().unwrap();
-        let Ok(draft) = challenge::from_run(&Session::new(scenario).unwrap().recording(), None, 0) else { continue };
+        let scenario: Scenario = shipped.try_scenario().unwrap();
+        let Ok(draft) = challenge::from_run(&Session::try_new(scenario).unwrap().recording(), None, 0) else {
+            continue;
+        };
         assert_fair(&draft, shipped.stem);
         goals.extend(challenge::proposals(&draft).iter().map(|proposal| kind(&proposal.goal)));
         not_reproduced.extend(challenge::not_repeated(&draft).map(|_| shipped.stem));
@@ -245,7 +250,7 @@ fn every_shipped_challenge_is_a_starting_point() {
     for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/challenges")).unwrap() {
         let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
         let (original, draft) = (Challenge::from_json(&text).unwrap(), challenge::from_shipped(&text, 0xabc).unwrap());
-        assert_eq!((Review::begin(&draft).err(), challenge::text_fault(&draft)), (None, None), "{}", original.id);
+        assert_eq!((Review::begin(&draft).err(), challenge::text_error(&draft)), (None, None), "{}", original.id);
         let id = format!("{}-0abc", original.id);
         assert_eq!(Challenge::from_json(&draft.text().unwrap()).unwrap(), Challenge { id, ..original });
     }
@@ -262,7 +267,7 @@ fn only_the_rules_of_a_challenge_change_its_marks() {
 
 /// Returns a challenge with this goal, made by crashing the leader in the page's initial run.
 fn after_a_crash(goal: &Goal) -> Draft {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     session.perform(Verb::Crash { node: LEADER });
     let mut draft = challenge::from_run(&session.recording(), None, 0).unwrap();
@@ -274,7 +279,7 @@ fn after_a_crash(goal: &Goal) -> Draft {
 fn moves_before_the_start_or_after_the_deadline_do_not_win() {
     let challenge = Challenge::from_json(&after_a_crash(&Goal::Epoch(2)).text().unwrap()).unwrap();
     let reasons = |at_us: u64| {
-        let mut session = Session::new(challenge.scenario.clone()).unwrap();
+        let mut session = Session::try_new(challenge.scenario.clone()).unwrap();
         session.prolong(at_us + 5_000_000);
         session.advance(at_us);
         assert!(session.perform(Verb::Crash { node: LEADER }));
@@ -307,7 +312,7 @@ fn typing_in_one_field_is_one_step_of_undo() {
 
 #[test]
 fn equal_moments_for_the_takeover_are_numbered() {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     for _ in 0..2 {
         assert!(session.perform(Verb::Crash { node: NodeId(0) }));
@@ -323,7 +328,7 @@ fn marking_says_which_challenge_the_links_name() {
     use consensus_engine::learning::class::Table;
     use consensus_presentation::marks::Class;
     let authored = Challenge::from_json(&no_leader().text().unwrap()).unwrap();
-    let link = consensus_engine::scenario::link::encode(&authored.solved().unwrap()).unwrap();
+    let link = consensus_engine::scenario::link::try_encode(&authored.solved().unwrap()).unwrap();
     let table = Table::read(format!("Ada,https://a.org/?challenge={}{link}", authored.id).as_bytes()).unwrap();
     let doubt = |offered: Option<Challenge>| Class::new(table.clone(), offered.into_iter().map(Into::into)).doubt(None);
     assert!(doubt(None).unwrap().contains("a challenge on Raft with 5 nodes, which this browser does not have"));
@@ -337,7 +342,7 @@ fn marking_says_which_challenge_the_links_name() {
 
 #[test]
 fn a_text_that_was_written_for_other_rules_is_not_saved_until_it_is_checked() {
-    let saved = |draft: &Draft| consensus_presentation::authoring::try_saved(draft).map_err(|error| error.to_string());
+    let saved = |draft: &Draft| consensus_presentation::authoring::saved(draft).map_err(|error| error.to_string());
     let mut written = no_leader();
     challenge::set_goal(&mut written, &Goal::NoLeader(5000));
     let mut generated = written.clone();

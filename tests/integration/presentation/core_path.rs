@@ -160,18 +160,18 @@ fn no_step_shows_a_term_a_message_or_a_sign_that_the_path_has_not_introduced() {
         for (index, step) in lesson.steps.iter().enumerate() {
             let mut session = match &step.exercise {
                 Exercise::Question(question) => {
-                    let mut session = lesson.try_open(index).unwrap().unwrap();
+                    let mut session = lesson.open(index).unwrap().unwrap();
                     session.run_until(question.until.clone());
                     session
                 }
-                Exercise::Tasks { .. } => lesson.try_solved(index).unwrap(),
+                Exercise::Tasks { .. } => lesson.solved(index).unwrap(),
                 Exercise::Read | Exercise::Challenges(_) => continue,
             };
             let text = format!("{} {} ", subject::instructions(step), feedback(&step.exercise));
             terms.extend(glossary::terms(&text));
             read += &text;
 
-            let first = lesson.try_open(index).unwrap().unwrap().world().events();
+            let first = lesson.open(index).unwrap().unwrap().world().events();
             let last = session.world().events();
             session.seek(first);
             let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
@@ -208,7 +208,7 @@ fn no_text_uses_a_term_before_the_lesson_that_explains_it() {
 fn the_right_choices_are_those_that_the_explanations_give() {
     let right_choice = |lesson: &Lesson, index: usize| {
         let Exercise::Question(question) = &lesson.steps[index].exercise else { return None };
-        let mut session = lesson.try_open(index).unwrap().unwrap();
+        let mut session = lesson.open(index).unwrap().unwrap();
         session.run_until(question.until.clone());
         match (&question.answers, &question.right_answers(session.world())[..]) {
             (Answers::Choices(choices), [Answer::Choice(index)]) => Some(choices[*index].text.clone()),
@@ -245,7 +245,7 @@ fn a_translated_lesson_shows_the_same_details() {
         let mut translated = (*lesson).clone();
         translated.steps.iter_mut().for_each(|step| step.text = "Die Terminierung, der Leasingvertrag.".to_owned());
         for index in 0..lesson.steps.len() {
-            let Some(session) = lesson.try_open(index).unwrap() else { continue };
+            let Some(session) = lesson.open(index).unwrap() else { continue };
             let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
             let mut player = Player::new(session, options, || 0.0);
             let view = player.view();
@@ -264,7 +264,7 @@ fn a_step_can_declare_every_topic_and_no_other() {
         Lesson::from_json(&file.to_string()).map(|_| DeclaredTopics::of(&file).unwrap())
     };
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(lesson.try_open(0).unwrap().unwrap(), options, || 0.0);
+    let mut player = Player::new(lesson.open(0).unwrap().unwrap(), options, || 0.0);
     let view = player.view();
     let shown = |topics: Value| {
         let detail = subject::detail(lesson, Some(&with(topics).unwrap()), 0, &player, &view);
@@ -272,7 +272,7 @@ fn a_step_can_declare_every_topic_and_no_other() {
     };
     assert_eq!(shown(json!(NAMES.map(|(name, _)| name))), NAMES.into_iter().map(|(_, topic)| topic).collect());
     assert!(!shown(json!([])).contains(Topic::NodeTerms));
-    let error = with(json!(["termination"])).unwrap_err();
+    let error = with(json!(["termination"])).unwrap_err().to_string();
     assert!(error.starts_with("steps[0].topics[0]") && error.contains("timers"), "{error}");
 }
 

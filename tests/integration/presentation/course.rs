@@ -25,7 +25,7 @@ fn linked_entry(key: u32, draft: &Draft) -> Entry {
 }
 
 fn finished(outline: &Outline) -> Result<Draft, String> {
-    outline.finish(&outline::new_course(), &["paxos", "zab", "coins"].map(lesson))
+    outline.finish(&outline::new_course(), &["paxos", "zab", "coins"].map(lesson)).map_err(|error| error.to_string())
 }
 
 fn students_copy(file: &Value) -> String {
@@ -108,8 +108,8 @@ fn an_added_file_replaces_its_name_and_an_exercise_cannot_include_a_solution() {
     exercise["solution"] = "protocol({})".into();
     let course = json!({"version": 1, "title": "x", "exercises": [exercise], "scenarios": ["paxos-duel"]});
     for text in [exercise.to_string(), course.to_string()] {
-        assert!(outline.add_file(&text).unwrap_err().starts_with("solution: unknown field"));
-        assert!(outline::reopen(&text, &[]).unwrap_err().starts_with("solution: unknown field"));
+        assert!(outline.add_file(&text).unwrap_err().to_string().starts_with("solution: unknown field"));
+        assert!(outline::reopen(&text, &[]).unwrap_err().to_string().starts_with("solution: unknown field"));
     }
 }
 

@@ -28,7 +28,7 @@ impl Student {
         let challenge = Rc::new(Challenge::from_json(&file.to_string()).unwrap());
         let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
         let mut player = Player::new(challenge.open().unwrap(), options, || 0.0);
-        player.obey(challenge.clone());
+        player.set_challenge(challenge.clone());
         player.watch(vec![challenge.goal.clone()]);
         player.run_to(1_000_000);
         Student { challenge, player }

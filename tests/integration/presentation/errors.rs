@@ -8,10 +8,10 @@ use serde_json::json;
 #[test]
 fn a_missing_file_is_reported_with_its_path_and_kind() {
     let name = Name::new(Part::Lesson, "intro".into());
-    let error = name.try_find(&|_| Ok(None)).unwrap_err();
+    let error = name.find(&|_| Ok(None)).unwrap_err();
     assert_eq!(error, LookupError::NotInFolderOrShipped { path: "intro.json".into(), kind: Part::Lesson });
     assert_eq!(
-        name.find(&|_| Ok(None)).unwrap_err(),
+        name.find(&|_| Ok(None)).unwrap_err().to_string(),
         "intro.json is not in the folder of the collection, and no such lesson is shipped"
     );
 }
@@ -19,7 +19,7 @@ fn a_missing_file_is_reported_with_its_path_and_kind() {
 #[test]
 fn a_long_text_is_reported_with_its_step_and_limit() {
     let lesson = json!({"title": "A", "summary": "B", "steps": [{"text": "word ".repeat(41)}]});
-    let error = authoring::try_saved(&Draft::new(Kind::Lesson, lesson)).unwrap_err();
+    let error = authoring::saved(&Draft::new(Kind::Lesson, lesson)).unwrap_err();
     let SaveError::Content(ContentError::SectionText { section, cause }) = error else { panic!("{error:?}") };
     assert_eq!(section, "Step 1");
     assert!(matches!(cause, TextError::TooManyWords { count: 41, max: 40, .. }), "{cause:?}");

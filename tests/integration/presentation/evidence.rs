@@ -69,7 +69,7 @@ fn row_text(node: NodeId, Layout { board, .. }: &Layout) -> String {
 /// Returns the width, the visible words and the description of the figure of the rows.
 fn printed(session: &Session, shown: u64) -> (f64, String, String) {
     let request = Request { kind: Some(Kind::Rows), ..Request::default() };
-    let svg = Figure::of(session, shown, &request).unwrap().svg();
+    let svg = Figure::try_of(session, shown, &request).unwrap().svg();
     let document = Document::parse(&svg).unwrap();
     let texts = |name: &str| {
         let elements = document.descendants().filter(|element| element.has_tag_name(name));
@@ -194,7 +194,7 @@ fn every_step_and_slide_shows_the_evidence_for_its_text() {
     }
     for slide in all_slides() {
         let (Run::Link(address), Some(narration)) = (&slide.run, &slide.narration) else { continue };
-        let mut player = player(Session::new(setup::opening()).unwrap());
+        let mut player = player(Session::try_new(setup::opening()).unwrap());
         player.open(link::decode(address).unwrap().0).unwrap();
         player.load_slide_narration(&slide);
         player.begin_slide();
@@ -215,7 +215,7 @@ fn every_shipped_scenario_shows_its_facts_and_is_legible_in_print() {
     let mut failures = Vec::new();
     for shipped in library::all() {
         for event in [60, 900] {
-            let mut session = Session::new(shipped.scenario().unwrap()).unwrap();
+            let mut session = Session::try_new(shipped.try_scenario().unwrap()).unwrap();
             session.seek(event);
             let failure = check(&mut player(session), "", "", &mut BTreeSet::new()).err();
             failures.extend(failure.map(|failure| format!("{}, event {event}: {failure}", shipped.stem)));
@@ -226,7 +226,7 @@ fn every_shipped_scenario_shows_its_facts_and_is_legible_in_print() {
 
 #[test]
 fn the_opening_run_labels_only_the_leader() {
-    let mut player = player(Session::new(setup::opening()).unwrap());
+    let mut player = player(Session::try_new(setup::opening()).unwrap());
     for later in (0..1_000_000).step_by(50_000) {
         player.run_to(setup::OPENING_US + later);
         on_stage(&mut player, "", STAGE_SIZES[0], |content, layout| {
@@ -242,7 +242,7 @@ fn an_entry_that_waits_for_a_newer_one_shows_its_term() {
         "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 3000}, "script": [
         {"do": "propose", "node": "leader", "value": "tea", "at_ms": 1500, "retry": false},
         {"do": "crash", "node": "leader", "at_ms": 1501}]}"#;
-    let mut player = player(Session::new(Scenario::from_json(json).unwrap()).unwrap());
+    let mut player = player(Session::try_new(Scenario::try_from_json(json).unwrap()).unwrap());
     player.run_to(2_900_000);
     on_stage(&mut player, "", STAGE_SIZES[1], |content, layout| {
         let mut labels = Vec::from_iter(content.cluster.rows().map(|node| row_text(node, layout)));

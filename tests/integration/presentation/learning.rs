@@ -65,7 +65,7 @@ fn dead_end_after(id: &str, steps: Value, then_ms: u64) -> Option<String> {
     let mut session = opening(&activity);
     let mut script = session.scenario().to_value();
     script["script"] = steps;
-    solution::play(&mut session, &Scenario::from_json(script.to_string()).unwrap().script).expect(id);
+    solution::play(&mut session, &Scenario::try_from_json(script.to_string()).unwrap().script).expect(id);
     session.advance(session.world().now() + then_ms * 1000);
     dead_end(&activity, &session, &mut Vec::new())
 }
@@ -150,7 +150,7 @@ fn a_command_that_all_have_but_nobody_has_committed_is_not_a_dead_end() {
     let mut session = opening(&activity);
     let mut scenario = session.scenario().to_value();
     scenario["script"] = json!([entries(1), answer(1), entries(2), answer(2)]);
-    let steps = Scenario::from_json(scenario.to_string()).unwrap().script;
+    let steps = Scenario::try_from_json(scenario.to_string()).unwrap().script;
     solution::play(&mut session, &steps).unwrap();
     // Deliver both at once, so that no message is in flight while both replies to “two” wait for disk writes.
     let with_two: Vec<u32> = session.world().oldest_first(|_| true).map(|(_, flight)| flight.id).collect();
@@ -253,7 +253,7 @@ fn a_rejected_vote_comes_with_its_reason() {
         {"do": "deliver", "match": {"kind": "RequestVote", "to": 0}},
         {"do": "deliver", "match": {"kind": "RequestVote", "to": 2}},
     ]);
-    let steps = Scenario::from_json(script.to_string()).unwrap().script;
+    let steps = Scenario::try_from_json(script.to_string()).unwrap().script;
     let refusals = steps.chunks(1).map(|step| {
         solution::play(&mut session, step).unwrap();
         refusal(&session)

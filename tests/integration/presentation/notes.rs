@@ -20,14 +20,14 @@ const CHAPTER: &str = include_str!("../../../examples/mdbook/src/consensus.md");
 
 fn start(scenario: &Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario.clone()).unwrap(), options, || 0.0);
-    player.try_start(scenario).unwrap();
+    let mut player = Player::new(Session::try_new(scenario.clone()).unwrap(), options, || 0.0);
+    player.start(scenario).unwrap();
     player
 }
 
 fn figure(name: &str) -> Player {
     let path = format!("{}/../../examples/mdbook/src/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));
-    start(&Scenario::from_json(std::fs::read_to_string(path).unwrap()).unwrap())
+    start(&Scenario::try_from_json(std::fs::read_to_string(path).unwrap()).unwrap())
 }
 
 fn delivered(node: impl Into<Value>, value: &str, index: u64) -> Value {
@@ -178,7 +178,7 @@ fn captions_give_way_when_the_reader_changes_the_run_and_return_with_the_origina
     let original = player.session().recording();
     player.act(Action::Step(Verb::Crash { node: NodeId(1) }));
     assert!(player.captions().is_empty() && player.view().headline.suggestion.is_some());
-    player.try_open(original).unwrap();
+    player.open(original).unwrap();
     assert_eq!(player.captions(), captions("election"));
 }
 
@@ -244,7 +244,7 @@ fn a_link_can_start_before_the_first_fault_under_a_fitting_heading() {
     let crashed_at = player.session().world().now();
     player.act(Action::Step(Verb::Crash { node: NodeId(2) }));
     player.run_to(5_000_000);
-    player.try_open(link::try_decode(&link_before_first_fault(&player).unwrap()).unwrap().0).unwrap();
+    player.open(link::decode(&link_before_first_fault(&player).unwrap()).unwrap().0).unwrap();
     assert!((crashed_at - 200_000..crashed_at).contains(&player.shown()));
     assert_eq!((player.session().world().up().len(), outcome(&player).unwrap().world().up().len()), (5, 4));
 

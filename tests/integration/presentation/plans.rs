@@ -89,7 +89,7 @@ fn each_slide_keeps_its_caption_and_reaches_exactly_its_stops() {
         let (recording, notice) = link::decode(text).unwrap();
         assert!(notice.is_none(), "{caption}: the link is from another engine");
         let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-        let mut player = Player::new(Session::new(setup::opening()).unwrap(), options, || 0.0);
+        let mut player = Player::new(Session::try_new(setup::opening()).unwrap(), options, || 0.0);
         player.open(recording).unwrap();
         player.load_slide_narration(&slide);
         player.begin_slide();

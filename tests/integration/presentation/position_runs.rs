@@ -8,11 +8,11 @@ use consensus_position::internal::{Effort, Position, answer};
 #[test]
 fn playing_skips_the_wait_for_the_clients() {
     let run = answer(&Position::read("1 1 | 1 | 1").unwrap(), Effort::Quick).witness.unwrap();
-    let scenario = Scenario::from_json(&run.scenario).unwrap();
+    let scenario = Scenario::try_from_json(&run.scenario).unwrap();
     let end = scenario.opens_at_us.unwrap();
     assert!(end > 1_000_000, "the second command is never answered");
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario.clone()).unwrap(), options, || 0.0);
+    let mut player = Player::new(Session::try_new(scenario.clone()).unwrap(), options, || 0.0);
     player.start(&scenario).unwrap();
     player.seek(0);
     player.play();

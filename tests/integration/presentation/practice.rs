@@ -454,7 +454,7 @@ fn questions(id: &str) -> impl Iterator<Item = Question> {
 
 /// Opens the run of a question through its link.
 fn open(question: &Question) -> Session {
-    let (recording, _) = link::decode(&link::encode(question.run.as_ref().unwrap()).unwrap()).unwrap();
+    let (recording, _) = link::decode(&link::try_encode(question.run.as_ref().unwrap()).unwrap()).unwrap();
     Session::open(recording).unwrap()
 }
 

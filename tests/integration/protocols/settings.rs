@@ -6,7 +6,7 @@ use consensus_protocols::protocols::registry;
 fn rejection(protocol: &str, given: &[(&'static str, SettingValue)]) -> SettingsError {
     let protocol = registry::find(protocol).unwrap();
     let setup = Setup { nodes: 4, variant: "correct", given, declared: protocol.settings, delta: None };
-    protocol.try_configure(&setup).unwrap_err()
+    protocol.configure(&setup).unwrap_err()
 }
 
 #[test]

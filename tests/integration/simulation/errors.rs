@@ -13,13 +13,13 @@ fn an_invalid_field_has_its_path_and_value() {
 
 #[test]
 fn a_duplicate_field_has_its_path_and_line() {
-    let error = json::try_parse(b"{\"stop\": {\"events\": 1,\n\"events\": 2}}").unwrap_err();
+    let error = json::parse(b"{\"stop\": {\"events\": 1,\n\"events\": 2}}").unwrap_err();
     assert!(matches!(error, JsonError::DuplicateField { path, line: 2, .. } if path == "stop.events"));
 }
 
 #[test]
 fn an_invalid_history_entry_has_its_line_and_process() {
-    let error = linearizable::try_parse("0 :invoke :read nil\n3 :ok :read 1").unwrap_err();
+    let error = linearizable::parse("0 :invoke :read nil\n3 :ok :read 1").unwrap_err();
     assert_eq!(
         error,
         HistoryError::Entry { line: 2, cause: EntryError::NotInvoked { process: linearizable::Process::Number(3) } }

@@ -210,7 +210,7 @@ fn a_client_that_has_given_up_causes_no_outage() {
         "stop": {"at_ms": 12000}, "script": [{"at_ms": 0, "do": "crash", "node": 1},
         {"at_ms": 2000, "do": "propose", "node": 1, "value": "a", "retry": false},
         {"at_ms": 3000, "do": "propose", "node": "leader", "value": "b"}]}"#;
-    let mut player = player_of(&Scenario::from_json(json).unwrap());
+    let mut player = player_of(&Scenario::try_from_json(json).unwrap());
     player.run_to(12_000_000);
     assert_eq!(player.view().story.count, 1);
     assert_eq!(player.outages(), []);
@@ -225,7 +225,7 @@ fn no_outage_is_marked_while_one_branch_of_a_fork_commits() {
         "clients": {"count": 3, "operations": 1000000, "think_ms": 100, "timeout_ms": 300, "asks_all": true},
         "script": [{"at_ms": 1253, "do": "propose", "node": 0, "value": "red"}, {"do": "propose", "node": 0, "value": "blue"},
         {"at_ms": 2916, "do": "crash", "node": 2}, {"at_ms": 6000, "do": "restart", "node": 2}]}"#;
-    let mut player = player_of(&Scenario::from_json(json).unwrap());
+    let mut player = player_of(&Scenario::try_from_json(json).unwrap());
     // By the second time, the fork is more than a thousand entries old.
     for until_us in [5_000_000, 90_000_000] {
         while player.shown() < until_us {

@@ -123,7 +123,7 @@ fn every_entry_is_drawn_in_healthy_slow_and_partitioned_runs() {
 
 /// Returns a player of busy clients, at the moment when a node has delivered `entries`.
 fn with_entries(id: &str, nodes: u8, entries: u64) -> Player {
-    let scenario = Scenario::from_json(format!(
+    let scenario = Scenario::try_from_json(format!(
         r#"{{"version": 1, "protocol": "{id}", "nodes": {nodes}, "network": {{"model": "synchronous"}},
             "clients": {{"count": 6, "operations": 2000, "think_ms": 0}}, "stop": {{"at_ms": 3600000}}}}"#
     ));
@@ -414,7 +414,7 @@ fn an_entry_that_will_be_replaced_keeps_its_label() {
 
 #[test]
 fn the_rows_of_the_randomised_log_tell_an_epoch_and_show_its_coins() {
-    let mut player = player_of(&library::find("ben-or-log-adversary").unwrap().scenario().unwrap());
+    let mut player = player_of(&library::find("ben-or-log-adversary").unwrap().try_scenario().unwrap());
     let mut steps = Vec::new();
     for _ in 0..4000 {
         play(&mut player, 10);

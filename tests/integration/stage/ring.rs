@@ -211,7 +211,7 @@ fn only_a_sample_of_many_thousand_messages_is_drawn() {
     let json = r#"{"version": 1, "protocol": "reliable", "nodes": 25, "stop": {"events": 100000},
         "network": {"model": "synchronous", "min_ms": 1800, "delta_ms": 4800},
         "clients": {"count": 1, "operations": 1000, "think_ms": 70}}"#;
-    let mut player = player_of(&Scenario::from_json(json).unwrap());
+    let mut player = player_of(&Scenario::try_from_json(json).unwrap());
     player.run_to(3_500_000);
     let world = player.session().world();
     assert!(flights::flights(world).count() > 4000);
@@ -303,7 +303,7 @@ fn the_timer_with_the_shortest_ring_fires_first() {
 #[test]
 fn a_message_that_is_held_back_parks_behind_the_missing_one_and_playback_lingers() {
     for (scenario, missing, held) in [("causal-reply", "question", "reply"), ("fifo-overtaken", "first", "second")] {
-        let mut player = player_of(&library::find(scenario).unwrap().scenario().unwrap());
+        let mut player = player_of(&library::find(scenario).unwrap().try_scenario().unwrap());
         player.home();
         player.play();
         let mut frames = (0..20_000).map(|frame| f64::from(frame) * 16.0);
@@ -346,7 +346,7 @@ fn the_inboxes_of_an_earlier_run_with_more_nodes_are_ignored() {
     let json = r#"{"version": 1, "protocol": "best-effort", "nodes": 4, "stop": {"events": 100},
         "network": {"model": "asynchronous", "scheduler": "manual"},
         "script": [{"do": "propose", "node": 3, "value": "red"}]}"#;
-    let mut earlier = player_of(&Scenario::from_json(json).unwrap());
+    let mut earlier = player_of(&Scenario::try_from_json(json).unwrap());
     play(&mut earlier, 20);
     let traffic = Traffic::of(&earlier.scene(), FrameState::new(None, 0.0, false));
     assert!(traffic.inboxes().of(NodeId(0)).any(|message| message.from.0 >= 2));

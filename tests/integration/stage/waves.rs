@@ -40,7 +40,7 @@ struct Screen {
 impl Screen {
     fn new(scenario: Scenario) -> Screen {
         let options = ViewOptions { columns: 6, details: None, top: 0, perspective: None };
-        let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
+        let mut player = Player::new(Session::try_new(scenario).unwrap(), options, || 0.0);
         player.skip_beginning();
         player.play();
         Screen { player, lines: WaveLines::default(), now: 0.0 }
@@ -365,7 +365,8 @@ fn a_vote_shows_what_it_is_for() {
 fn a_tossed_coin_is_the_first_chip_of_its_node() {
     let lesson: serde_json::Value =
         serde_json::from_str(include_str!("../../../www/lessons/a-log-with-coins.json")).unwrap();
-    let mut session = Session::new(Scenario::from_json(lesson["steps"][2]["scenario"].to_string()).unwrap()).unwrap();
+    let mut session =
+        Session::try_new(Scenario::try_from_json(lesson["steps"][2]["scenario"].to_string()).unwrap()).unwrap();
     let mut tossers = BTreeSet::new();
     while session.next_at().is_some() && session.step() {
         for (node, work) in OpenWork::of(session.world(), None).unwrap().nodes.iter().enumerate() {

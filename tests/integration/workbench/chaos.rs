@@ -95,7 +95,7 @@ fn random_programs_never_panic() {
         let program = program(seed);
         println!("{program}");
         let protocol = load(&Source::new(program.to_string(), None)).unwrap().protocol;
-        let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+        let mut session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
         let mut cache = ViewCache::default();
         for round in 0..12 {
             session.play(u64::MAX, 3 * round);

@@ -17,7 +17,7 @@ pub fn exercise() -> Value {
 fn error_after(change: impl FnOnce(&mut Value)) -> String {
     let mut file = exercise();
     change(&mut file);
-    Exercise::from_json(file.to_string()).err().expect("a refusal")
+    Exercise::from_json(file.to_string()).err().expect("a refusal").to_string()
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn an_exercise_must_demand_progress() {
 fn the_readers_of_the_engine_say_where_an_exercise_belongs() {
     let text = exercise().to_string();
     for sentence in [Document::from_json(&text).unwrap_err(), Challenge::from_json(&text).unwrap_err()] {
-        assert!(sentence.contains("npm package consensus-playground"), "{sentence}");
+        assert!(sentence.to_string().contains("npm package consensus-playground"), "{sentence}");
     }
 }
 
@@ -102,7 +102,7 @@ fn every_field_is_documented_and_in_the_schema() {
 fn an_invalid_run_is_reported_with_its_path_as_data() {
     let mut file = exercise();
     file["runs"][0] = json!({ "nodes": 0 });
-    let error = Exercise::try_from_json(file.to_string()).err().expect("a cluster needs a node");
+    let error = Exercise::from_json(file.to_string()).err().expect("a cluster needs a node");
     let ExerciseError::Plan(PlanError::Scenario { path, .. }) = error else { panic!("{error:?}") };
     assert_eq!(path, "runs[0]");
 }

@@ -2,7 +2,7 @@
 //! (`swarm`) and the model checker both report it.
 
 use crate::fake::{self, answering, played, scenario};
-use consensus_engine::checker::answer::ask;
+use consensus_engine::checker::answer::try_ask;
 use consensus_engine::checker::cluster::Question;
 use consensus_engine::checker::{Bounds, Order};
 use consensus_engine::erased::program::{NO_FAILURE, Source};
@@ -76,10 +76,10 @@ fn assert_fails(program: &Value, excerpt: &str) {
     assert!(session.back() && session.world().failure().is_none() && session.step());
     assert_eq!(session.world().failure().as_ref(), Some(&failure));
 
-    let judged = swarm::judge(&scenario(program)).expect("a result").failure.expect("a failure");
+    let judged = swarm::examine(&scenario(program)).expect("a result").result.failure.expect("a failure");
     assert_eq!((judged.property.as_str(), judged.why), (NO_FAILURE, failure.sentence));
 
-    let answer = ask(&scenario(program), &Question::default(), Order::Breadth, Bounds::NONE, 2).expect("an answer");
+    let answer = try_ask(&scenario(program), &Question::default(), Order::Breadth, Bounds::NONE, 2).expect("an answer");
     assert_eq!(answer.verdict(), "the program fails", "{excerpt}");
     let run = answer.counterexample.unwrap().run.expect("a run");
     let replayed = Session::open(run.recording()).unwrap().world().failure().expect("the same failure");
@@ -120,7 +120,7 @@ fn a_flood_of_messages_fails_the_run() {
     // Crash node 0, which would otherwise send the messages to itself.
     scenario.script[0].verb = Verb::Crash { node: NodeId(0) };
     scenario.script[0].at_us = Some(0);
-    let failure = swarm::judge(&scenario).unwrap().failure.expect("a failure");
+    let failure = swarm::examine(&scenario).unwrap().result.failure.expect("a failure");
     assert!(failure.why.contains("more than 20000 messages are in flight"), "{}", failure.why);
 }
 

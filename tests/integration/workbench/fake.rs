@@ -106,12 +106,12 @@ pub fn scenario(program: &Value) -> Scenario {
         "network": { "model": "partially-synchronous" },
         "script": [{ "at_ms": 10, "do": "propose", "node": 1, "value": "x" }], "stop": { "at_ms": 900 }
     });
-    Scenario::from_json(file.to_string()).expect("a scenario")
+    Scenario::try_from_json(file.to_string()).expect("a scenario")
 }
 
 /// Plays [`scenario`] to its end.
 pub fn played(program: &Value) -> Session {
-    let mut session = Session::new(scenario(program)).expect("a run");
+    let mut session = Session::try_new(scenario(program)).expect("a run");
     session.run();
     session
 }

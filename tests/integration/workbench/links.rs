@@ -14,7 +14,7 @@ fn foreign_link(flaw: &'static str) -> (String, u64) {
     let make = move || {
         fake::set_up();
         let session = played(&dictator_with(flaw));
-        (link::encode(&session.recording()).unwrap(), session.world().trace().hash())
+        (link::try_encode(&session.recording()).unwrap(), session.world().trace().hash())
     };
     thread::spawn(make).join().unwrap()
 }
@@ -22,9 +22,9 @@ fn foreign_link(flaw: &'static str) -> (String, u64) {
 #[test]
 fn a_link_runs_its_code_only_once_that_is_allowed() {
     let (link, hash) = foreign_link("none");
-    assert!(link::decode(&link).unwrap_err().contains("npm package consensus-playground"));
+    assert!(link::decode(&link).unwrap_err().to_string().contains("npm package consensus-playground"));
     fake::set_up();
-    assert!(link::decode(&link).unwrap_err().contains("has not been allowed"));
+    assert!(link::decode(&link).unwrap_err().to_string().contains("has not been allowed"));
     let code = program::peek(&link).expect("code").code;
     allow(&format!("{code} "));
     assert!(link::decode(&link).is_err());
@@ -47,7 +47,7 @@ fn a_given_loader_replaces_that_of_the_thread_and_writing_needs_none() {
     assert_eq!(Session::open(recording.clone()).unwrap().world().trace().hash(), hash);
     let rejected = Recording::with_loader(&link, &|_| Err("not today".to_owned())).unwrap_err();
     assert_eq!(rejected.to_string(), "code: not today");
-    let write = move || (link::encode(&recording), recording.scenario.checked().is_ok());
+    let write = move || (link::try_encode(&recording), recording.scenario.checked().is_ok());
     assert_eq!(thread::spawn(write).join().unwrap(), (Ok(link), true));
 }
 
@@ -55,9 +55,9 @@ fn a_given_loader_replaces_that_of_the_thread_and_writing_needs_none() {
 fn only_a_program_has_code() {
     let file = json!({ "version": 1, "protocol": "raft", "code": "{}" }).to_string();
     assert_eq!(program::peek(&file), None);
-    assert!(Scenario::from_json(file).unwrap_err().starts_with("code: unknown field"));
+    assert!(Scenario::try_from_json(file).unwrap_err().to_string().starts_with("code: unknown field"));
     let later = json!({ "version": 1, "protocol": "javascript", "code": "{}", "interface": 2 }).to_string();
-    assert!(Scenario::from_json(later).unwrap_err().starts_with("interface: expected 1"));
+    assert!(Scenario::try_from_json(later).unwrap_err().to_string().starts_with("interface: expected 1"));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::fake::{self, answering, dictator_with, verdict};
 use consensus_engine::properties::Status;
 use consensus_engine::scenario::{Verb, link};
 use consensus_engine::session::Session;
-use consensus_workbench::{Exercise, Scope, Stage, Trial, TrialOptions, Verdict, opening};
+use consensus_workbench::{Exercise, Scope, Stage, Trial, TrialOptions, Verdict, initial_recording};
 use serde_json::{Value, json};
 
 fn graded(program: &Value, file: &Value, scope: Scope) -> Verdict {
@@ -174,7 +174,7 @@ fn the_last_failure_is_tried_first() {
     assert_eq!(replayed(&again).scenario().protocol.title, "Edited");
     assert!(verdict(&dictator_with("none"), options).passed());
 
-    let shown = opening(&renamed.to_string(), Some(&exercise), Some(&link)).unwrap();
+    let shown = initial_recording(&renamed.to_string(), Some(&exercise), Some(&link)).unwrap();
     assert_eq!(shown.scenario.script, replayed(&again).scenario().script);
 }
 

@@ -22,7 +22,9 @@ pub fn lines() -> impl Iterator<Item = (&'static str, &'static str)> {
 pub fn replay(name: &str) -> String {
     let words: Vec<&str> = name.split(' ').collect();
     let recording = match words[..] {
-        ["library", stem] => Recording::new(library::shipped(stem).expect("a shipped scenario").scenario().unwrap()),
+        ["library", stem] => {
+            Recording::new(library::shipped(stem).expect("a shipped scenario").try_scenario().unwrap())
+        }
         ["swarm", protocol, seed] => {
             let info = registry::find(protocol).expect("a protocol");
             let mut scenario = swarm::generate(info, "correct", seed.parse().expect("a seed"));

@@ -94,14 +94,14 @@ pub fn answer(known: &Known, origin: Origin<'_>, threads: usize) -> Answer {
         request::bound_timer(&mut question.bounds, name, *max, scenario).expect("a timer");
     }
     for reduction in known.without {
-        *request::named(&mut question.reductions, reduction).expect("a reduction") = false;
+        *request::reduction_flag(&mut question.reductions, reduction).expect("a reduction") = false;
     }
     answer::ask_from(origin, &question, Order::Breadth, Bounds::NONE, threads).expect("an answer")
 }
 
 /// Asserts the counts of a search from the start.
 pub fn exhausts(known: &Known, threads: usize) {
-    let scenario = Scenario::from_json(known.file).expect("a scenario");
+    let scenario = Scenario::try_from_json(known.file).expect("a scenario");
     let answer = answer(known, Origin::Start(&scenario), threads);
     let progress = &answer.progress;
     assert_eq!(progress.ended, Some(StopReason::Exhausted), "{}", answer.text());

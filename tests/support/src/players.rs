@@ -8,7 +8,7 @@ use consensus_views::setup;
 
 pub fn player_of(scenario: &Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario.clone()).unwrap(), options, || 0.0);
+    let mut player = Player::new(Session::try_new(scenario.clone()).unwrap(), options, || 0.0);
     player.start(scenario).unwrap();
     player
 }

@@ -36,7 +36,7 @@ pub fn smallest() -> Value {
 
 /// Parses and validates `file` as a scenario.
 pub fn read(file: &Value) -> Result<Scenario, String> {
-    Scenario::from_json(file.to_string())
+    Scenario::try_from_json(file.to_string()).map_err(|error| error.to_string())
 }
 
 /// Returns `file` with `value` at `pointer`, such as "/network/loss". An index past the end of an array appends.
@@ -97,5 +97,8 @@ pub fn assert_step_rejected(value: Value, message: &str) {
 /// Asserts that the raw `text` is rejected with `message`.
 #[track_caller]
 pub fn assert_text_rejected(text: impl AsRef<[u8]>, message: &str) {
-    assert_eq!(Scenario::from_json(text).map(|_| "the file is accepted"), Err(message.to_string()));
+    assert_eq!(
+        Scenario::try_from_json(text).map(|_| "the file is accepted").map_err(|error| error.to_string()),
+        Err(message.to_string())
+    );
 }

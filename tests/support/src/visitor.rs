@@ -48,7 +48,7 @@ impl Moment<'_> {
         let (scenario, done) = (self.world.scenario(), self.world.interventions());
         let done: Vec<_> =
             done.iter().map(|intervention| format!("{}: {:?}", intervention.event, intervention.action)).collect();
-        let link = std::env::var_os("LINKS").and_then(|_| link::encode(&self.session.recording()).ok());
+        let link = std::env::var_os("LINKS").and_then(|_| link::try_encode(&self.session.recording()).ok());
         format!(
             "visitor {} {}, {} nodes, {:?}, event {} at {} µs, after {done:?} {}",
             self.visitor,
@@ -79,7 +79,7 @@ struct Visit {
 impl Visit {
     fn new(seed: u64, scenario: Scenario) -> Visit {
         let witness = Witness::new(scenario.nodes);
-        Visit { seed, session: Session::new(scenario).unwrap(), witness, cache: ViewCache::default() }
+        Visit { seed, session: Session::try_new(scenario).unwrap(), witness, cache: ViewCache::default() }
     }
 
     fn play(&mut self, events: u64) {
@@ -127,7 +127,7 @@ pub fn visit_liar(seed: u64, examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
     let protocol = registry::find(["pbft", "raft", "zab", "pbft", "vr", "multi-paxos"][seed as usize % 6]).unwrap();
     let scenario = setup::run_of(protocol, MODELS[(seed / 6 % 3) as usize], random.within(3, 7) as u8, seed);
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     while setup::liars::with_lying_leader(&session).is_err() || session.world().max_delivered_index() == 0 {
         assert!(session.step());
     }
@@ -167,7 +167,7 @@ pub fn visit_and_wait(Case { protocol, model, seed }: Case, watch_us: u64, mut e
         scenario.settings.retain(|(name, _)| *name != "pre_vote");
     }
     if random.below(5) == 0 {
-        let mut session = Session::new(scenario.clone()).unwrap();
+        let mut session = Session::try_new(scenario.clone()).unwrap();
         session.advance(change_at);
         scenario = setup::liars::with_lying_leader(&session).map_or(scenario, |recording| recording.scenario);
     }

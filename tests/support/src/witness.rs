@@ -203,6 +203,6 @@ pub fn quorum_among(world: &World, members: usize) -> usize {
         LivenessCondition::AllButF if protocol.tolerates_byzantine_faults() => {
             (members + members.saturating_sub(1) / 3) / 2 + 1
         }
-        LivenessCondition::AllButF => members.saturating_sub(world.faults().unwrap()),
+        LivenessCondition::AllButF => members.saturating_sub(world.tolerated_faults().unwrap()),
     }
 }

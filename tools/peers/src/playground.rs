@@ -38,7 +38,7 @@ pub fn search(threads: usize) -> u64 {
 pub fn run(record: bool) -> [u64; 2] {
     let mut scenario = Scenario::try_from_json(SIMULATION_SCENARIO).expect("a scenario");
     // Proposals do not change who is elected first, so a short run finds the leader.
-    let mut world = World::try_new(Arc::new(scenario.clone()), Arc::default(), Options::default()).expect("a world");
+    let mut world = World::new(Arc::new(scenario.clone()), Arc::default(), Options::default()).expect("a world");
     while world.leaderships().is_empty() && world.step() {}
     let leader = world.leaderships().get(0).expect("a leader").node;
     // Build the script in code, because it exceeds the limit on steps in a scenario file.
@@ -48,7 +48,7 @@ pub fn run(record: bool) -> [u64; 2] {
     scenario.script = times.map(propose).collect();
 
     let options = Options { trace: record, properties: record };
-    let mut world = World::try_new(Arc::new(scenario), Arc::default(), options).expect("a world");
+    let mut world = World::new(Arc::new(scenario), Arc::default(), options).expect("a world");
     while world.step() {}
     let committed = world.application(leader).applied;
     // Allow one second's worth of proposals to be missing, for the election and for those still in flight.

@@ -71,22 +71,22 @@ pub fn try_ask(
     bounds: Bounds,
     threads: usize,
 ) -> Result<Answer, AskError> {
-    try_ask_from(Origin::Start(scenario), question, order, bounds, threads)
+    ask_from(Origin::Start(scenario), question, order, bounds, threads)
 }
 
 /// Works like [`try_ask`], but starts at `origin`, which may be the middle of a run.
-pub fn try_ask_from(
+pub fn ask_from(
     origin: Origin<'_>,
     question: &Question,
     order: Order,
     bounds: Bounds,
     threads: usize,
 ) -> Result<Answer, AskError> {
-    try_ask_watched(origin, question, order, bounds, threads, &|_| ())
+    ask_watched(origin, question, order, bounds, threads, &|_| ())
 }
 
-/// Does the same as [`try_ask_from`], and passes the progress of the search to `watch` many times a second.
-pub fn try_ask_watched(
+/// Does the same as [`ask_from`], and passes the progress of the search to `watch` many times a second.
+pub fn ask_watched(
     origin: Origin<'_>,
     question: &Question,
     order: Order,
@@ -94,7 +94,7 @@ pub fn try_ask_watched(
     threads: usize,
     watch: Watch<'_>,
 ) -> Result<Answer, AskError> {
-    let model = ClusterModel::try_of(origin, question)?;
+    let model = ClusterModel::of(origin, question)?;
     if !question.bounds.goals.is_empty() {
         return search_through_goals(origin, question, &model, order, bounds, threads, watch);
     }
@@ -264,38 +264,4 @@ fn heuristics(model: &ClusterModel) -> Vec<&'static str> {
     let latest = cache.reductions.latest && cache.channels == Channels::Queues;
     let all = [(latest, "latest"), (cache.handled_own_message, "own-messages")];
     all.into_iter().filter(|(used, _)| *used).map(|(_, name)| name).collect()
-}
-
-/// Like [`try_ask`], but returns the error as text.
-pub fn ask(
-    scenario: &Scenario,
-    question: &Question,
-    order: Order,
-    bounds: Bounds,
-    threads: usize,
-) -> Result<Answer, String> {
-    try_ask(scenario, question, order, bounds, threads).map_err(|error| error.to_string())
-}
-
-/// Like [`try_ask_from`], but returns the error as text.
-pub fn ask_from(
-    origin: Origin<'_>,
-    question: &Question,
-    order: Order,
-    bounds: Bounds,
-    threads: usize,
-) -> Result<Answer, String> {
-    try_ask_from(origin, question, order, bounds, threads).map_err(|error| error.to_string())
-}
-
-/// Like [`try_ask_watched`], but returns the error as text.
-pub fn ask_watched(
-    origin: Origin<'_>,
-    question: &Question,
-    order: Order,
-    bounds: Bounds,
-    threads: usize,
-    watch: Watch<'_>,
-) -> Result<Answer, String> {
-    try_ask_watched(origin, question, order, bounds, threads, watch).map_err(|error| error.to_string())
 }

@@ -25,7 +25,7 @@ pub fn describe_step(scenario: &Scenario, restarts_at_once: bool, proposals: &[S
         TraceAction::Deliver { from, kind, fields, .. } => {
             let kind = names.kinds.get(usize::from(*kind)).unwrap_or(&"a message");
             let fields: Vec<String> = fields.iter().map(|(name, value)| format!("{name} {value}")).collect();
-            let byzantine = ByzantineConfig::try_read(&scenario.setup()).unwrap_or_default();
+            let byzantine = ByzantineConfig::read(&scenario.setup()).unwrap_or_default();
             let (receiver, sender) = (name_seen_by(node, *from, &byzantine), name_seen_by(*from, node, &byzantine));
             format!("{receiver} receives {kind} from {sender} ({})", fields.join(", "))
         }
@@ -62,7 +62,7 @@ fn name_seen_by(node: NodeId, peer: NodeId, byzantine: &ByzantineConfig) -> Stri
 
 /// Lists the Byzantine nodes for a report's first line, as in ", n0 is Byzantine". Returns "" if there are none.
 pub(super) fn describe_byzantine_nodes(scenario: &Scenario) -> String {
-    let byzantine = ByzantineConfig::try_read(&scenario.setup()).unwrap_or_default().nodes;
+    let byzantine = ByzantineConfig::read(&scenario.setup()).unwrap_or_default().nodes;
     match byzantine.len() {
         0 => String::new(),
         1 => format!(", {} is Byzantine", names(byzantine)),

@@ -49,7 +49,7 @@ impl DecisionRounds {
         self.done += 1;
         let scenario = Scenario { seed: self.done.into(), ..self.scenario.clone() };
         let mut world =
-            World::try_new(Arc::new(scenario), Arc::default(), Options { properties: false, ..Options::default() })?;
+            World::new(Arc::new(scenario), Arc::default(), Options { properties: false, ..Options::default() })?;
         if let Some(adversary) = &self.adversary {
             world.set_adversary(adversary.clone());
         }

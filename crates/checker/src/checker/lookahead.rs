@@ -103,7 +103,7 @@ impl AdversaryStep {
 
 impl Lookahead {
     /// Prepares the analysis of the current state of `world`.
-    pub fn try_new(world: &World, question: &Question) -> Result<Lookahead, LookaheadError> {
+    pub fn new(world: &World, question: &Question) -> Result<Lookahead, LookaheadError> {
         let scenario = world.scenario().clone();
         if scenario.protocol.problem == Problem::Broadcast {
             return Err(LookaheadError::Broadcast);
@@ -116,7 +116,7 @@ impl Lookahead {
             question.bounds.timeouts = UNCOUNTED - 1;
             question.bounds.crashes = question.bounds.crashes.max(1);
         }
-        let model = Rc::new(ClusterModel::try_of(origin, &question)?);
+        let model = Rc::new(ClusterModel::of(origin, &question)?);
         let start = model.starts()[0].clone();
         let values = origin.values();
 

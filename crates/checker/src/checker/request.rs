@@ -46,8 +46,8 @@ pub struct CheckRequest {
 
 impl CheckRequest {
     /// Parses a request. Timer names and node numbers are validated against `scenario`.
-    pub fn try_from_json(text: &str, scenario: &Scenario) -> Result<CheckRequest, RequestError> {
-        let Value::Object(fields) = json::try_parse(text.as_bytes())? else {
+    pub fn from_json(text: &str, scenario: &Scenario) -> Result<CheckRequest, RequestError> {
+        let Value::Object(fields) = json::parse(text.as_bytes())? else {
             return Err(RequestError::NotAnObject);
         };
         let bounds = Bounds { bytes: MEGABYTES * BYTES_PER_MEGABYTE, ..Bounds::NONE };
@@ -101,7 +101,7 @@ impl CheckRequest {
                 Value::Object(timers) => {
                     for (timer, max_timeouts) in timers {
                         let max_timeouts = unsigned(max_timeouts, 0, 255).ok_or(expected("numbers from 0 to 255"))?;
-                        try_bound_timer(bounds, timer, max_timeouts as u8, scenario)?;
+                        bound_timer(bounds, timer, max_timeouts as u8, scenario)?;
                     }
                 }
                 _ => bounds.timeouts = number(0, 255)? as u8,
@@ -130,7 +130,7 @@ pub fn walks(text: &str) -> Result<Option<Plan>, InputError> {
 }
 
 fn parse_plan(text: &str) -> Result<Option<Plan>, RequestError> {
-    let request = json::try_parse(text.as_bytes())?;
+    let request = json::parse(text.as_bytes())?;
     let Some(fields) = request.as_object().filter(|fields| fields.contains_key("walks")) else { return Ok(None) };
     let mut plan = Plan::default();
     for (name, value) in fields {
@@ -165,7 +165,7 @@ fn parse_nodes(value: &Value, scenario: &Scenario) -> Option<NodeSet> {
 }
 
 /// Bounds how often a timer may fire: `"Election"` at each node, `"Election@2"` at node 2.
-pub fn try_bound_timer(
+pub fn bound_timer(
     bounds: &mut cluster::ClusterBounds,
     name: &str,
     max_timeouts: u8,
@@ -202,21 +202,6 @@ pub fn reduction_flag<'a>(reductions: &'a mut EnabledReductions, name: &str) -> 
     })
 }
 
-/// Like [`try_bound_timer`], but returns the error as text.
-pub fn bound_timer(
-    bounds: &mut cluster::ClusterBounds,
-    name: &str,
-    max_timeouts: u8,
-    scenario: &Scenario,
-) -> Result<(), String> {
-    try_bound_timer(bounds, name, max_timeouts, scenario).map_err(|error| error.to_string())
-}
-
-/// The earlier name of [`reduction_flag`].
-pub fn named<'a>(reductions: &'a mut EnabledReductions, name: &str) -> Option<&'a mut bool> {
-    reduction_flag(reductions, name)
-}
-
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
@@ -224,7 +209,7 @@ mod tests {
 
     fn asked(text: &str) -> Result<CheckRequest, String> {
         let file = library::shipped("raft-split-brain").expect("a shipped scenario").json;
-        CheckRequest::from_json(text, &Scenario::from_json(file)?)
+        CheckRequest::from_json(text, &Scenario::try_from_json(file).unwrap()).map_err(|error| error.to_string())
     }
 
     #[test]
@@ -261,7 +246,7 @@ mod tests {
     #[test]
     fn an_error_names_its_field_and_range() {
         let scenario = library::shipped("raft-split-brain").unwrap().try_scenario().unwrap();
-        let error = CheckRequest::try_from_json(r#"{ "crashes": 256 }"#, &scenario).unwrap_err();
+        let error = CheckRequest::from_json(r#"{ "crashes": 256 }"#, &scenario).unwrap_err();
         let cause = RequestFieldError::OutOfRange { min: 0, max: 255 };
         assert_eq!(error, RequestError::Field { name: "crashes".to_owned(), found: "256".to_owned(), cause });
     }

@@ -9,8 +9,6 @@ use consensus_protocols::fingerprint::scramble;
 
 /// The maximum number of resource managers that fit into a [`State`].
 pub const MAX_MANAGERS: u32 = 15;
-/// The earlier name of [`MAX_MANAGERS`].
-pub const MOST: u32 = MAX_MANAGERS;
 
 /// The specification, with its number of resource managers.
 #[derive(Clone, Copy, Debug)]

@@ -188,8 +188,3 @@ pub fn of(model: &ClusterModel, start: &State, states: u64) -> ReachableDecision
         }
     }
 }
-
-/// The earlier name of [`decision_index`].
-pub fn place(model: &ClusterModel, start: &State) -> usize {
-    decision_index(model, start)
-}

@@ -102,7 +102,7 @@ fn random_disk(protocol: &ProtocolInfo, network: &Network, random: &mut Random) 
 /// Removes settings from the end until the protocol accepts the rest. A deliberately broken variant can reject a
 /// setting that the correct protocol allows.
 fn drop_rejected_settings(scenario: &mut Scenario) {
-    while !scenario.settings.is_empty() && scenario.protocol.try_cluster(&scenario.setup()).is_err() {
+    while !scenario.settings.is_empty() && scenario.protocol.cluster(&scenario.setup()).is_err() {
         scenario.settings.pop();
     }
 }

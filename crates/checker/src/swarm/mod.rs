@@ -147,7 +147,7 @@ fn has_nothing_to_decide(scenario: &Scenario, world: &World) -> bool {
 /// Runs `scenario` to its first violation of safety, or to its end.
 fn run(scenario: Scenario) -> Result<World, SettingsError> {
     let options = Options { trace: false, properties: true };
-    let mut world = World::try_new(Arc::new(scenario), Arc::default(), options)?;
+    let mut world = World::new(Arc::new(scenario), Arc::default(), options)?;
     while world.monitor().violated().is_none() && world.step() {}
     Ok(world)
 }
@@ -199,15 +199,4 @@ fn only_excused_clients_wait(world: &World) -> bool {
     let mut undelivered =
         waiting.map(|operation| operation.command).filter(|command| !is_delivered(command)).peekable();
     undelivered.peek().is_some() && undelivered.all(is_excused)
-}
-
-/// Like [`examine`], but returns the error as text, and does not distinguish a passing run from an inconclusive one.
-pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
-    Ok(examine(scenario)?.result)
-}
-
-/// The earlier name of [`correct_variant_fails`].
-#[doc(hidden)]
-pub fn fails_with_the_rule(scenario: &Scenario, property: &str) -> bool {
-    correct_variant_fails(scenario, property)
 }

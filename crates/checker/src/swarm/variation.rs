@@ -69,7 +69,7 @@ fn vary_timeouts(scenario: &mut Scenario, random: &mut Random) {
             varied.settings.retain(|(name, _)| *name != setting.name);
             varied.settings.push((setting.name, value));
         }
-        if varied.protocol.try_cluster(&varied.setup()).is_ok() {
+        if varied.protocol.cluster(&varied.setup()).is_ok() {
             *scenario = varied;
             return;
         }

@@ -171,7 +171,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let question = build_question(&arguments, &scenario)?;
     validate_question(&question, &scenario)?;
     let session = match arguments.at {
-        Some(event) => Some(Session::try_open(Recording { cursor: Some(event.into()), ..recording })?),
+        Some(event) => Some(Session::open(Recording { cursor: Some(event.into()), ..recording })?),
         None => None,
     };
     let origin = match (&session, arguments.at) {
@@ -192,7 +192,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let can_walk = !cluster::runs_in_rounds(&scenario);
     let hint = if can_walk && scenario.nodes > 3 { "; --walks is faster" } else { "" };
     let on_progress = |search: checker::Progress| progress.set_message(|| describe_progress(search, bounds) + hint);
-    let answer = answer::try_ask_watched(origin, &question, order, bounds, threads, &on_progress);
+    let answer = answer::ask_watched(origin, &question, order, bounds, threads, &on_progress);
     drop(progress);
     let answer = match answer {
         Err(error @ AskError::Inconclusive { .. }) => {
@@ -259,7 +259,7 @@ fn build_question(arguments: &Arguments, scenario: &Scenario) -> Result<Question
         apply_timeout_option(bounds, text, scenario).prefix_error("--timeouts")?;
     }
     for goal in &arguments.goal {
-        bounds.goals.push(Goal::try_parse(goal, scenario.nodes).prefix_error("--goal")?);
+        bounds.goals.push(Goal::parse(goal, scenario.nodes).prefix_error("--goal")?);
     }
     Ok(question)
 }
@@ -267,7 +267,7 @@ fn build_question(arguments: &Arguments, scenario: &Scenario) -> Result<Question
 /// Applies one `--timeouts` option: `N` limits all timers, and `TIMER=N` limits one.
 fn apply_timeout_option(bounds: &mut cluster::ClusterBounds, text: &str, scenario: &Scenario) -> Result<()> {
     match text.split_once('=') {
-        Some((timer, limit)) => request::try_bound_timer(bounds, timer, parse_timeout_limit(limit)?, scenario)?,
+        Some((timer, limit)) => request::bound_timer(bounds, timer, parse_timeout_limit(limit)?, scenario)?,
         None => bounds.timeouts = parse_timeout_limit(text)?,
     }
     Ok(())

@@ -151,9 +151,9 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let path = arguments.output.as_deref();
     if arguments.each_beat {
         let title = request.title.as_ref().unwrap_or(&session.scenario().title);
-        save_slides(&Slides::try_of(&session, shown_us, &request, &options)?, title, format, path)?;
+        save_slides(&Slides::of(&session, shown_us, &request, &options)?, title, format, path)?;
     } else {
-        save_figure(&Figure::try_with(&session, shown_us, &request, &options)?, format, path)?;
+        save_figure(&Figure::with(&session, shown_us, &request, &options)?, format, path)?;
     }
     Ok(Exit::Success)
 }
@@ -211,7 +211,7 @@ fn save_figure(figure: &Figure<'_>, format: Format, path: Option<&Path>) -> Resu
             let document = internal::document(figure);
             save_pdf(std::slice::from_ref(document), &document.title, path)?;
         }
-        Format::Mermaid => return save(figure.try_mermaid()?.as_bytes(), path),
+        Format::Mermaid => return save(figure.mermaid()?.as_bytes(), path),
     }
     figure.advice().iter().for_each(output::notice);
     Ok(())

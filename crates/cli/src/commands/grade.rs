@@ -78,7 +78,7 @@ pub struct Arguments {
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let homework = input::read_homework(&arguments.file)?;
-    let student = arguments.student.as_deref().map(Student::try_new).transpose()?;
+    let student = arguments.student.as_deref().map(Student::new).transpose()?;
     match (&arguments.source, &arguments.submissions, arguments.solution) {
         (Some(source), None, false) => grade_submission(&arguments, &homework, source, student.as_ref()),
         (None, Some(table_path), false) => grade_class(&arguments, &homework, table_path),
@@ -94,7 +94,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
 /// Returns the assignment named by `--challenge`, or the only one in the file.
 fn select_assignment(arguments: &Arguments, homework: &homework::Source) -> Result<Assignment> {
     let file_name = input::display_name(&arguments.file);
-    report::try_choose(homework, arguments.challenge.as_deref(), None).prefix_error(file_name)
+    report::choose(homework, arguments.challenge.as_deref(), None).prefix_error(file_name)
 }
 
 /// Grades one submission, and prints the grade as JSON.
@@ -108,7 +108,7 @@ fn grade_submission(
     // Only the claim that the goal is impossible takes long to grade.
     let progress = class::claims(&text).then(|| StatusLine::spinner("searching for a solution"));
     let assignment = select_assignment(arguments, homework)?;
-    let grade = report::try_grade_one(&assignment, &text, student, default_threads())?;
+    let grade = report::grade_one(&assignment, &text, student, default_threads())?;
     drop(progress);
     if let Some(notes) = grade["notes"].as_array() {
         notes.iter().filter_map(|note| note.as_str()).for_each(notice);

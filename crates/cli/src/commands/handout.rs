@@ -40,7 +40,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         print(source.link().prefix_error(file_name)?)?;
         return Ok(Exit::Success);
     }
-    let mut handout = Handout::try_begin(&source).prefix_error(file_name)?;
+    let mut handout = Handout::begin(&source).prefix_error(file_name)?;
     if let Some(path) = &arguments.class {
         let bytes = input::read_bytes(path, class::bounds::BYTES)?;
         let list = ClassList::read(&bytes, arguments.id_column.as_deref()).prefix_error(input::display_name(path))?;

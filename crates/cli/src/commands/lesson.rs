@@ -13,7 +13,7 @@ use anyhow::{Result, bail};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::Claim;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::grade::{grade, try_grade_claim};
+use consensus_engine::learning::grade::{grade, grade_claim};
 use consensus_engine::learning::internal::{DeckEntry, DeckFile, Slide};
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Document, Lesson};
@@ -50,15 +50,15 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
 
 /// Detects the kind of a file from its fields, and checks it. Returns the kind, such as "a lesson".
 fn check_file(path: &str, text: &str) -> Result<&'static str> {
-    let json = json::try_parse(text.as_bytes())?;
+    let json = json::parse(text.as_bytes())?;
     if PracticeSet::resembles(&json) {
-        PracticeSet::try_read(&json)?;
+        PracticeSet::read(&json)?;
         return Ok("a practice set");
     }
-    match Document::try_from_json(text)? {
+    match Document::from_json(text)? {
         Document::Challenge(challenge) => check_challenge(&challenge).map(|()| "a challenge"),
         Document::Lesson(lesson) => {
-            lesson.try_check()?;
+            lesson.check()?;
             Ok("a lesson")
         }
         Document::Progress(_) => bail!("the file is saved progress, which only the page reads"),
@@ -81,7 +81,7 @@ fn check_collection(collection: &Value, find: Find<'_>) -> Result<()> {
                 }
                 continue;
             };
-            let found = name.try_find(find)?;
+            let found = name.find(find)?;
             if !found.place.shipped {
                 check_item(part, &found.item, find).prefix_error(found.place.path)?;
             }
@@ -92,10 +92,10 @@ fn check_collection(collection: &Value, find: Find<'_>) -> Result<()> {
 
 fn check_item(part: Part, item: &Value, find: Find<'_>) -> Result<()> {
     match part {
-        Part::Lesson => Ok(Lesson::try_from_json(&item.to_string())?.try_check()?),
-        Part::Challenge => check_challenge(&Challenge::try_from_json(&item.to_string())?),
+        Part::Lesson => Ok(Lesson::from_json(&item.to_string())?.check()?),
+        Part::Challenge => check_challenge(&Challenge::from_json(&item.to_string())?),
         Part::Deck => check_slides(item, find),
-        _ => Ok(part.try_check(item)?),
+        _ => Ok(part.check(item)?),
     }
 }
 
@@ -112,20 +112,20 @@ fn check_slide(entry: DeckEntry, find: Find<'_>) -> Result<()> {
     let Slide { run, narration } = match entry {
         DeckEntry::Slide(slide) => slide,
         DeckEntry::Plain(_) => return Ok(()),
-        DeckEntry::File(name) => match Name::new(Part::Scenario, name).try_find(find)?.item {
+        DeckEntry::File(name) => match Name::new(Part::Scenario, name).find(find)?.item {
             Value::String(link) => Slide::of(Run::Link(link)),
-            scenario => Slide::of(Run::try_from_file(&scenario.to_string())?),
+            scenario => Slide::of(Run::from_file(&scenario.to_string())?),
         },
     };
     let (recording, warning) = match run {
         Run::Scenario(scenario) => {
-            Session::try_new(scenario.try_checked()?)?;
+            Session::try_new(scenario.checked()?)?;
             return Ok(());
         }
-        Run::Link(text) => link::try_decode(&text)?,
+        Run::Link(text) => link::decode(&text)?,
     };
     warning.into_iter().for_each(notice);
-    let mut session = Session::try_open(recording)?;
+    let mut session = Session::open(recording)?;
     let Some(last_stop) = narration.and_then(|narration| Some(narration.stops.last()?.event)) else { return Ok(()) };
     session.seek(last_stop);
     let events = session.world().events();
@@ -141,13 +141,13 @@ fn check_challenge(challenge: &Challenge) -> Result<()> {
     if challenge.handout {
         return Ok(());
     }
-    challenge.try_check_dead_ends()?;
+    challenge.check_dead_ends()?;
     let grade = match challenge.solution {
-        Solution::Steps(_) => grade(challenge, &challenge.try_solved()?),
-        Solution::Impossible { .. } => try_grade_claim(challenge, default_threads())?,
+        Solution::Steps(_) => grade(challenge, &challenge.solved()?),
+        Solution::Impossible { .. } => grade_claim(challenge, default_threads())?,
     };
     // A mismatch means that the challenge allows moves that the checker's bounds omit. By itself, it is only a warning.
-    let mismatch = Claim::try_of(challenge)?.and_then(|claim| claim.mismatch);
+    let mismatch = Claim::of(challenge)?.and_then(|claim| claim.mismatch);
     let Some(reason) = grade.reasons.first() else {
         if let Some(mismatch) = mismatch {
             notice(format_args!("{}: {mismatch}", challenge.id));

@@ -68,8 +68,8 @@ fn parse_history(bytes: Vec<u8>, arguments: &Arguments) -> Result<History> {
     if let Some(initial) = &arguments.initial {
         options.set_initial(initial);
     }
-    let bytes = consensus_engine::input::try_unpacked(bytes, MAX_BYTES)?;
-    Ok(linearizable::try_parse_with(&consensus_engine::input::try_text(&bytes)?, &options)?)
+    let bytes = consensus_engine::input::unpacked(bytes, MAX_BYTES)?;
+    Ok(linearizable::parse_with(&consensus_engine::input::text(&bytes)?, &options)?)
 }
 
 fn describe_progress(search: linearizable::Progress) -> String {

@@ -47,7 +47,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let max_events = recording.cursor;
     let mut world = Session::initial_world(recording)?;
     let until = match &arguments.until {
-        Some(text) => Some(Condition::try_from_json(text, world.scenario().nodes).prefix_error("--until")?),
+        Some(text) => Some(Condition::from_json(text, world.scenario().nodes).prefix_error("--until")?),
         None => None,
     };
     let stops_at_cursor = arguments.at.is_none() && until.is_none();

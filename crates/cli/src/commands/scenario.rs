@@ -25,14 +25,14 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let mut recording = arguments.source.recording()?;
     if recording.cursor.is_some_and(|events| events > 0) {
         // Make the scenario open at the same moment as the recording, rounded up to a whole millisecond.
-        let last_event_us = Session::try_open(recording.clone())?.world().now();
+        let last_event_us = Session::open(recording.clone())?.world().now();
         let at_us = last_event_us.max(recording.left_at_us.unwrap_or(0));
         recording.scenario.opens_at_us = Some(at_us.div_ceil(1000).min(bounds::AT_MS) * 1000);
     }
     if arguments.without_changes {
         recording.interventions.clear();
     }
-    match Session::try_as_scenario(recording) {
+    match Session::as_scenario(recording) {
         Ok(scenario) => print(scenario.to_json().trim_end())?,
         Err(error @ (ScriptError::InterventionChangesRun { .. } | ScriptError::NoSuchStep { .. })) => {
             bail!("{error}. {ADVICE}")

@@ -14,7 +14,7 @@ use consensus_engine::report::INCONCLUSIVE;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EndReason;
-use consensus_player::compare::try_with_same_faults;
+use consensus_player::compare::with_same_faults;
 
 /// Run one scenario on several protocols and compare them in a table
 #[derive(clap::Args)]
@@ -32,7 +32,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
     // The faults and commands that a link has recorded become steps of the script.
     let has_changes = !recording.interventions.is_empty();
-    let scenario = if has_changes { Session::try_as_scenario(recording)? } else { recording.scenario };
+    let scenario = if has_changes { Session::as_scenario(recording)? } else { recording.scenario };
     let protocols = match &arguments.protocols {
         Some(ids) => ids.split(',').map(|id| find_protocol(id, &scenario)).collect::<Result<Vec<_>>>()?,
         None => default_protocols(&scenario),
@@ -42,8 +42,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let mut is_inconclusive = false;
     for protocol in protocols {
         let location = format!("{source}: {}", protocol.id);
-        let adapted = try_with_same_faults(&scenario, protocol).prefix_error(&location)?;
-        let session = comparison::try_run(&adapted, protocol).prefix_error(&location)?;
+        let adapted = with_same_faults(&scenario, protocol).prefix_error(&location)?;
+        let session = comparison::run(&adapted, protocol).prefix_error(&location)?;
         // Warn if there are more Byzantine nodes than the protocol tolerates.
         if let Some(excess) = session.world().too_many_liars() {
             notice(format!("{} is outside its model: {} ({}).", protocol.title, excess.breach, excess.by));

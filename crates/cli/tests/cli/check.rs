@@ -56,9 +56,9 @@ fn a_counterexample_is_written_so_that_it_can_be_watched() {
     let (source, path) = (file("voter.json", scenario.to_json().as_bytes()), file("found.json", b""));
     let output = execute(&["check", &source, "--crashes=1", "--out", &path]);
     assert_eq!(output.status.code(), Some(3), "{}", text(&output.stderr));
-    let found = Scenario::from_json(std::fs::read(&path).unwrap()).unwrap();
+    let found = Scenario::try_from_json(std::fs::read(&path).unwrap()).unwrap();
     assert_eq!(found.opens_at_us, Some(0));
-    let mut session = Session::new(found).unwrap();
+    let mut session = Session::try_new(found).unwrap();
     session.run();
     assert!(session.world().now() >= 4000, "each of the four messages takes a while");
     let violated = session.properties().into_iter().find(|property| matches!(property.status, Status::Violated { .. }));
@@ -179,7 +179,7 @@ fn the_file_of_a_counterexample_repeats_an_earlier_loss_of_a_disk() {
     let source = file("lost-disk.json", scenario.to_string());
     let out = file("found.json", "");
     assert_eq!(outcome(&["check", &source, "--at=24", "--timeouts=0", "--out", &out]).0, 3);
-    let mut session = Session::new(Scenario::from_json(std::fs::read(out).unwrap()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(std::fs::read(out).unwrap()).unwrap()).unwrap();
     session.run();
     let p2c = session.properties().into_iter().find(|property| property.name == "P2c").unwrap();
     assert!(matches!(p2c.status, Status::Violated { .. }), "{p2c:?}");

@@ -27,7 +27,7 @@ fn class(table: &str) -> [String; 3] {
         let wrong = consensus_engine::learning::Challenge::from_json(
             &std::fs::read_to_string(fixture("challenge.json")).unwrap(),
         );
-        let wrong = consensus_engine::scenario::link::encode(&wrong.unwrap().open().unwrap().recording()).unwrap();
+        let wrong = consensus_engine::scenario::link::try_encode(&wrong.unwrap().open().unwrap().recording()).unwrap();
         let solution = |path: String| run_ok(&["grade", &path, "--solution"]).trim().to_owned();
         [solution(fixture("challenge.json")), wrong, solution(challenge("one-slow-node"))]
     });

@@ -30,7 +30,7 @@ fn explain_prints_the_causal_past() {
     ]);
     let scenario = scenario("raft", partially_synchronous(), script, json!({ "stop": { "at_ms": 1500 } }));
     let path = file("explained.json", scenario.to_json().as_bytes());
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     session.run();
     let last = session.world().events() as usize;
     for event in (0..last).step_by(7) {

@@ -82,11 +82,11 @@ fn neither_a_handout_nor_its_links_name_the_broken_variant() {
     let mut checked = 0;
     for json in groups.iter().flat_map(|group| group["challenges"].as_array().unwrap()) {
         let path = challenge(json["id"].as_str().unwrap());
-        let full = Challenge::try_from_json(&json_of(&path).to_string()).unwrap();
+        let full = Challenge::from_json(&json_of(&path).to_string()).unwrap();
         let variants = full.scenario.protocol.variants;
         let Some(variant) = variants.iter().find(|variant| variant.id == full.scenario.variant) else { continue };
-        let student_copy = Challenge::try_from_json(&json.to_string()).unwrap();
-        let mut answer = full.try_solved().unwrap();
+        let student_copy = Challenge::from_json(&json.to_string()).unwrap();
+        let mut answer = full.solved().unwrap();
         let answer_with_name = answer.clone();
         answer.scenario = student_copy.scenario.clone();
         let link = link::try_encode(&answer).unwrap();
@@ -99,7 +99,7 @@ fn neither_a_handout_nor_its_links_name_the_broken_variant() {
         }
         // Links from handouts with and without the name are marked by either copy.
         for task in [&full, &student_copy] {
-            for answer in [&link::try_decode(&link).unwrap().0, &answer_with_name] {
+            for answer in [&link::decode(&link).unwrap().0, &answer_with_name] {
                 assert!(consensus_engine::learning::grade(task, answer).met, "{path}");
             }
         }
@@ -248,7 +248,7 @@ fn a_link_with_another_id_written_into_it_has_the_wrong_seed() {
     let full = Challenge::from_json(&json_of(&path).to_string()).unwrap();
     let (mut run, _) = link::decode(&solution(&path, "ada")).unwrap();
     run.scenario = instance(&full, &Student::new("bob").unwrap(), run.scenario.seed).scenario;
-    let marks = marks(&path, "edited.csv", format!("bob,{}\n", link::encode(&run).unwrap()));
+    let marks = marks(&path, "edited.csv", format!("bob,{}\n", link::try_encode(&run).unwrap()));
     assert!(reason(&marks[0]).ends_with("the field “seed” differs."), "{}", marks[0]);
 }
 
@@ -263,7 +263,7 @@ fn a_seed_on_which_waiting_wins_is_not_an_instance() {
         let run = student_copy.open().unwrap().recording();
         consensus_engine::learning::grade(&student_copy, &run).met.then_some(run)
     });
-    let rows: String = runs.map(|run| format!("bob,{}\n", link::encode(&run).unwrap())).collect();
+    let rows: String = runs.map(|run| format!("bob,{}\n", link::try_encode(&run).unwrap())).collect();
     let marks = marks(&file("waiting.json", json.to_string()), "waiting.csv", rows);
     assert!(marks.len() > 1 && statuses(&marks).iter().all(|status| *status == "not-met"), "{marks:?}");
 }
@@ -289,7 +289,7 @@ fn equal_runs_are_flagged_but_not_equal_claims() {
     assert_eq!(marks(&path, "twice.csv", format!("Ada,{link}Ada,{link}"))[0]["notes"], json!([]));
     let path = challenge("two-orders-through-a-sequencer");
     let run = Challenge::from_json(&json_of(&path).to_string()).unwrap().open().unwrap().recording();
-    let claim = link::encode(&run).unwrap() + "&impossible";
+    let claim = link::try_encode(&run).unwrap() + "&impossible";
     let rows = marks(&path, "equal-claims.csv", format!("Ada,{claim}\nGrace,{claim}\n"));
     assert_eq!((statuses(&rows), &rows[0]["notes"]), (vec!["met"; 2], &json!([])));
 }
@@ -398,7 +398,7 @@ fn a_class_list_gives_each_student_a_different_instance() {
     let full = Challenge::from_json(&json_of(&path).to_string()).unwrap();
     let row = |student: &Student| {
         let solved = instance(&full, student, listed.seed_of(student)).solved().unwrap();
-        format!("{},{}\n", student.id(), link::encode(&solved).unwrap())
+        format!("{},{}\n", student.id(), link::try_encode(&solved).unwrap())
     };
     let marks = marks(&path, "listed-links.csv", students.iter().map(row).collect::<String>());
     assert!(marks.iter().all(|mark| mark["status"] == "met" && mark["notes"] == json!([])), "{marks:?}");

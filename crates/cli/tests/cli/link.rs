@@ -6,15 +6,15 @@ use consensus_engine::{NodeId, Recording, Verb};
 
 #[test]
 fn a_link_runs_as_its_recording_does() {
-    let scenario = consensus_engine::scenario::library::shipped("raft-split-brain").unwrap().scenario().unwrap();
-    let mut session = Session::new(scenario.clone()).unwrap();
+    let scenario = consensus_engine::scenario::library::shipped("raft-split-brain").unwrap().try_scenario().unwrap();
+    let mut session = Session::try_new(scenario.clone()).unwrap();
     session.seek(700);
     session.perform(Verb::Crash { node: NodeId(2) });
     session.seek(1200);
-    let link = link::encode(&session.recording()).unwrap();
+    let link = link::try_encode(&session.recording()).unwrap();
     assert_eq!(outcome(&["run", &link]).1.trim_end(), library_report(&session));
     session.run();
-    let link = link::encode(&session.recording()).unwrap();
+    let link = link::try_encode(&session.recording()).unwrap();
     assert_eq!(run_ok(&["run", &format!("https://example.org/play/{link}")]).trim_end(), library_report(&session));
 
     let whole = run_ok(&["link", &split_brain(), "--at-ms", "86400000"]);
@@ -28,7 +28,7 @@ fn a_link_runs_as_its_recording_does() {
 
     let mut other = Recording::new(scenario);
     other.engine += 1;
-    let output = execute(&["run", &link::encode(&other).unwrap()]);
+    let output = execute(&["run", &link::try_encode(&other).unwrap()]);
     assert_eq!(output.status.code(), Some(0));
     assert!(
         text(&output.stderr).contains("this link was made by engine"),

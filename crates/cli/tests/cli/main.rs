@@ -127,7 +127,7 @@ fn scenario(protocol: &str, network: Value, script: Value, overrides: Value) -> 
             step["value"] = json!(values[i % values.len()]);
         }
     }
-    Scenario::from_json(file.to_string()).unwrap_or_else(|message| panic!("{message}: {file}"))
+    Scenario::try_from_json(file.to_string()).unwrap_or_else(|message| panic!("{message}: {file}"))
 }
 
 fn events(session: &Session) -> Vec<Event> {

@@ -456,7 +456,7 @@ const FRIDAY: &str = "15 January 2027 9:05 AM";
 fn filled_cells(heading: &str, rows: &[String], options: &[&str]) -> Vec<Vec<String>> {
     let task = challenge("unseat-a-leader");
     let right = run_ok(&["grade", &task, "--solution"]);
-    let untouched = Challenge::try_from_json(&std::fs::read_to_string(&task).unwrap()).unwrap().try_open().unwrap();
+    let untouched = Challenge::from_json(&std::fs::read_to_string(&task).unwrap()).unwrap().open().unwrap();
     let wrong = consensus_engine::scenario::link::try_encode(&untouched.recording()).unwrap();
     let line = |(n, row): (u32, &String)| {
         let row = row.replace("RIGHT", right.trim()).replace("WRONG", &wrong);

@@ -60,8 +60,8 @@ fn a_violated_property_exits_with_3() {
         .find_map(|seed| {
             let variant = info.variants[0].id;
             let outcome =
-                consensus_engine::swarm::judge(&consensus_engine::swarm::generate(info, variant, seed)).ok()?;
-            let safety = outcome.failure.filter(|failure| failure.event.is_some())?;
+                consensus_engine::swarm::examine(&consensus_engine::swarm::generate(info, variant, seed)).ok()?;
+            let safety = outcome.result.failure.filter(|failure| failure.event.is_some())?;
             Some((safety.property, seed))
         })
         .unwrap();
@@ -86,7 +86,7 @@ fn a_report_has_whole_lists() {
     assert_eq!(report["nodes"][0]["delivered"].as_array().unwrap().len(), 4385);
     assert_eq!(report["nodes"][0]["log"][0]["position"], 1);
     assert_eq!(report.get("shortened"), None);
-    let mut session = Session::new(Scenario::from_json(std::fs::read(long_run()).unwrap()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(std::fs::read(long_run()).unwrap()).unwrap()).unwrap();
     session.run();
     assert!(printed.trim_end() == library_report(&session), "the library gives the same report");
     assert_eq!(

@@ -24,8 +24,8 @@ fn narration(name: &str, from_ms: u64, at_ms: u64) -> String {
 
 /// Returns the text of the beats that end within `end_ms`, in a story that begins at `from_ms`.
 fn narration_of_range(name: &str, from_ms: u64, end_ms: RangeInclusive<u64>) -> String {
-    let (recording, _) = link::try_decode(std::fs::read_to_string(run_file(name)).unwrap().trim()).unwrap();
-    let mut session = Session::try_open(recording).unwrap();
+    let (recording, _) = link::decode(std::fs::read_to_string(run_file(name)).unwrap().trim()).unwrap();
+    let mut session = Session::open(recording).unwrap();
     session.advance((end_ms.end() + 1000) * 1000);
     let events = events(&session);
     let start = events.partition_point(|event| event.at < from_ms * 1000);

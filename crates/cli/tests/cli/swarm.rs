@@ -20,10 +20,10 @@ fn a_swarm_is_deterministic() {
 
 #[test]
 fn plain_runs_only_the_scenario_of_each_seed() {
-    use consensus_engine::swarm::{generate, generate_varied, judge};
+    use consensus_engine::swarm::{examine, generate, generate_varied};
     let raft = registry::find("raft").unwrap();
     let [plain, varied] =
-        [generate, generate_varied].map(|generator| judge(&generator(raft, "correct", 7)).unwrap().events);
+        [generate, generate_varied].map(|generator| examine(&generator(raft, "correct", 7)).unwrap().result.events);
     let arguments = ["swarm", "--protocol", "raft", "--runs", "1", "--seed", "7", "--plain"];
     assert!(run_ok(&arguments).contains(&format!(" {plain} events")));
     assert!(run_ok(&arguments[..7]).contains(&format!(" {} events", plain + varied)));
@@ -52,7 +52,7 @@ fn the_example_of_the_manual_finds_the_flaw_of_its_variant() {
     let variant = info.variants.iter().find(|candidate| candidate.id == variant).unwrap();
     let fails = |seed| {
         let scenario = consensus_engine::swarm::generate(info, variant.id, seed);
-        let failure = consensus_engine::swarm::judge(&scenario).unwrap().failure;
+        let failure = consensus_engine::swarm::examine(&scenario).unwrap().result.failure;
         failure.is_some_and(|failure| failure.property == variant.breaks)
     };
     assert!((1..=runs.parse().unwrap()).any(fails));
@@ -65,7 +65,7 @@ fn a_stall_that_the_correct_protocol_shares_is_not_a_failure_of_a_variant() {
             "tests/integration/simulation/testdata/verdicts/slow-disk-variant.json",
         ))
         .unwrap();
-        let scenario = Scenario { variant, ..Scenario::from_json(file).unwrap() };
-        assert_eq!(consensus_engine::swarm::judge(&scenario).unwrap().failure, None, "{variant}");
+        let scenario = Scenario { variant, ..Scenario::try_from_json(file).unwrap() };
+        assert_eq!(consensus_engine::swarm::examine(&scenario).unwrap().result.failure, None, "{variant}");
     }
 }

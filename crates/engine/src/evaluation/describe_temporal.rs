@@ -84,7 +84,7 @@ fn describe_interval_end(inner: &Condition, held: bool, interval: Interval, worl
 
 /// Returns the first time in the window at which `condition` holds, in µs, and the state at that time.
 fn first_moment(condition: &Condition, from_us: u64, to_us: Option<u64>, world: &World) -> Option<(u64, World)> {
-    let mut past = world.try_at_start().ok()?;
+    let mut past = world.at_start().ok()?;
     let mut evaluation = Evaluation::before(condition.clone(), &past);
     while to_us.is_none_or(|to| past.now() <= to) {
         let next = world.trace().events.get(past.events() as usize);
@@ -104,7 +104,7 @@ fn first_moment(condition: &Condition, from_us: u64, to_us: Option<u64>, world: 
 /// Returns the end of the window, in µs, and the state at that time. An open-ended window ends now.
 fn last_moment(to_us: Option<u64>, world: &World) -> Option<(u64, World)> {
     let Some(to) = to_us else { return Some((world.now(), world.clone())) };
-    let mut past = world.try_at_start().ok()?;
+    let mut past = world.at_start().ok()?;
     while world.trace().events.get(past.events() as usize).is_some_and(|next| next.at <= to) && past.step() {}
     Some((to, past))
 }

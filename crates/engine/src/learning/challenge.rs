@@ -103,7 +103,7 @@ pub enum Solution {
     /// These steps reach the goal. There can be other ways.
     Steps(Vec<Step>),
     /// No run reaches the goal, and a person wins by claiming so. `request` is the question for the checker, the text
-    /// that `CheckRequest::try_from_json` reads.
+    /// that `CheckRequest::from_json` reads.
     Impossible { request: String },
 }
 
@@ -194,7 +194,7 @@ impl Challenge {
     }
 
     /// Returns the run at the time at which the learner takes control.
-    pub fn try_open(&self) -> Result<Session, SettingsError> {
+    pub fn open(&self) -> Result<Session, SettingsError> {
         let mut session = Session::try_new(self.scenario.clone())?;
         match self.scenario.network.scheduler {
             Scheduler::Manual => session.run_pending_events(),
@@ -204,7 +204,7 @@ impl Challenge {
     }
 
     /// Returns a recording of the reference solution, up to the moment at which it reaches the goal.
-    pub fn try_solved(&self) -> Result<Recording, SolutionError> {
+    pub fn solved(&self) -> Result<Recording, SolutionError> {
         if self.handout {
             return Err(SolutionError::Handout);
         }
@@ -212,26 +212,25 @@ impl Challenge {
             return Err(SolutionError::Impossible);
         };
         let mut session = Session::try_new(self.scenario.clone())?;
-        solution::try_play(&mut session, steps)?;
+        solution::play(&mut session, steps)?;
         session.run_until(self.goal.clone());
         Ok(session.recording())
     }
 
     /// Checks that the reference solution passes through none of the author's dead ends. The error names the field.
-    pub fn try_check_dead_ends(&self) -> Result<(), SolutionError> {
+    pub fn check_dead_ends(&self) -> Result<(), SolutionError> {
         if self.help.dead_ends.is_empty() || matches!(self.solution, Solution::Impossible { .. }) {
             return Ok(());
         }
-        let mut session =
-            Session::try_with(self.scenario.clone(), self.try_solved()?.interventions, Default::default())?;
+        let mut session = Session::with(self.scenario.clone(), self.solved()?.interventions, Default::default())?;
         session.run_until(self.goal.clone());
-        self.help.try_check(self.try_open()?.world().events(), session.world())
+        self.help.check(self.open()?.world().events(), session.world())
     }
 
     /// Returns a scenario in which the correct protocol goes through the same steps as `recording`. A step that is
     /// impossible there is left out.
-    pub fn try_on_correct_protocol(recording: Recording) -> Result<Scenario, ScriptError> {
-        let mut scenario = Session::try_as_scenario(recording)?;
+    pub fn on_correct_protocol(recording: Recording) -> Result<Scenario, ScriptError> {
+        let mut scenario = Session::as_scenario(recording)?;
         scenario.variant = "correct";
         // The text that says what to watch for describes the broken variant.
         scenario.watch.clear();

@@ -31,7 +31,7 @@ pub struct Claim {
 /// One search for a run that reaches the goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClaimSearch {
-    /// The text that [`CheckRequest::try_from_json`] reads.
+    /// The text that [`CheckRequest::from_json`] reads.
     pub request: String,
     /// Its bounds: "crashes: 1 · Retry timeouts of a node: 0".
     pub bounds: String,
@@ -67,9 +67,9 @@ struct MissingMoves {
 
 impl Claim {
     /// Plans the searches. Returns `None` if the challenge has a solution.
-    pub fn try_of(challenge: &Challenge) -> Result<Option<Claim>, ClaimError> {
+    pub fn of(challenge: &Challenge) -> Result<Option<Claim>, ClaimError> {
         let Solution::Impossible { request } = &challenge.solution else { return Ok(None) };
-        let missing_kinds = missing_moves(challenge, &CheckRequest::try_from_json(request, &challenge.scenario)?);
+        let missing_kinds = missing_moves(challenge, &CheckRequest::from_json(request, &challenge.scenario)?);
 
         let original = plan_search(challenge, request.clone(), &missing_kinds)?;
         let mismatch = if original.left_out.is_empty() {
@@ -110,9 +110,9 @@ impl Claim {
     }
 
     /// Runs the searches on up to `threads` threads, and returns the verdict.
-    pub fn try_examine(&self, scenario: &Scenario, threads: usize) -> Result<ClaimVerdict, ClaimError> {
+    pub fn examine(&self, scenario: &Scenario, threads: usize) -> Result<ClaimVerdict, ClaimError> {
         for (index, search) in self.searches.iter().enumerate() {
-            let CheckRequest { question, order, bounds } = CheckRequest::try_from_json(&search.request, scenario)?;
+            let CheckRequest { question, order, bounds } = CheckRequest::from_json(&search.request, scenario)?;
             let ended = answer::try_ask(scenario, &question, order, bounds, threads)?.progress.ended;
             if let Some(verdict) = self.verdict_after(index, ended) {
                 return Ok(verdict);
@@ -128,7 +128,7 @@ fn plan_search(
     request: String,
     missing_kinds: &[MissingMoves],
 ) -> Result<ClaimSearch, ClaimError> {
-    let bounds = CheckRequest::try_from_json(&request, &challenge.scenario)?.question.bounds;
+    let bounds = CheckRequest::from_json(&request, &challenge.scenario)?.question.bounds;
     let mut left_out: Vec<String> = missing_kinds.iter().map(|missing| missing.moves.to_owned()).collect();
     left_out.extend(unsupported_moves(challenge));
     Ok(ClaimSearch { request, bounds: answer_report::bounds_in_words(&challenge.scenario, &bounds), left_out })

@@ -2,7 +2,7 @@
 //!
 //! Each student submits a link that encodes a recorded run, or a *claim* that the challenge is impossible.
 //!
-//! [`Table::try_read`] finds the students and what they handed in, [`Table::choose`] corrects its columns,
+//! [`Table::read`] finds the students and what they handed in, [`Table::choose`] corrects its columns,
 //! [`likely_challenges`] finds the challenge, [`mark`] marks a row, and [`to_csv`] writes the marks. `docs/homework.md`
 //! gives the rules.
 //!
@@ -47,7 +47,7 @@ pub use row::{Row, id_within};
 pub use table::Table;
 
 use super::challenge::Challenge;
-use super::grade::{Grade, try_grade_claim};
+use super::grade::{Grade, grade_claim};
 use consensus_simulation::scenario::link;
 
 /// Size limits. A table that exceeds any of them except `LINKS` is rejected before any row is marked.
@@ -87,7 +87,7 @@ impl Submission {
     }
 }
 
-/// Returns the submissions of a table, and whether it has a heading. A table that [`Table::try_read`] rejects has none.
+/// Returns the submissions of a table, and whether it has a heading. A table that [`Table::read`] rejects has none.
 pub fn read(text: &str) -> (Vec<Submission>, bool) {
     let Ok(table) = Table::parse(text) else { return (Vec::new(), false) };
     let submission = |row: &Row| Submission { name: row.name.clone(), link: row.first_answer() };
@@ -104,7 +104,7 @@ pub fn grade_all(challenge: &Challenge, submissions: &[Submission], threads: usi
 pub fn mark_all(challenge: &Challenge, rows: &[Row], threads: usize) -> impl Iterator<Item = Mark> {
     let mut claim_grade = None;
     rows.iter().map(move |row| {
-        let search = || try_grade_claim(challenge, threads).map_err(|error| error.to_string());
+        let search = || grade_claim(challenge, threads).map_err(|error| error.to_string());
         let cached_grade = || claim_grade.get_or_insert_with(search).clone();
         mark(challenge, row, cached_grade)
     })

@@ -76,11 +76,11 @@ pub struct Supplements {
 
 impl Collection {
     /// Reads a collection. The error is one sentence that begins with the field's path.
-    pub fn try_from_json(text: &str) -> Result<Collection, DocumentError> {
+    pub fn from_json(text: &str) -> Result<Collection, DocumentError> {
         let json = parse_json(text)?;
         let object = open_versioned(&json, &Path::Root("the collection"))?;
-        object.try_check("a collection", FIELDS)?;
-        object.try_optional("language", "a language tag such as \"de\" or \"pt-BR\"", parse_language_tag)?;
+        object.check("a collection", FIELDS)?;
+        object.optional("language", "a language tag such as \"de\" or \"pt-BR\"", parse_language_tag)?;
         // Validate the parts that this type does not keep.
         DeckFile::read(&object)?;
         Supplements::read(&object)?;
@@ -98,12 +98,12 @@ impl Collection {
 impl Supplements {
     /// Reads these parts of a collection, and ignores the others. The error is one sentence that begins with the
     /// field's path.
-    pub fn try_from_json(text: &str) -> Result<Supplements, DocumentError> {
+    pub fn from_json(text: &str) -> Result<Supplements, DocumentError> {
         Supplements::read(&open_versioned(&parse_json(text)?, &Path::Root("the collection"))?)
     }
 
     fn read(collection: &Object<'_>) -> Result<Supplements, DocumentError> {
-        let practice = read_optional_array(collection, "practice", "an array", item_reader(PracticeSet::try_read))?;
+        let practice = read_optional_array(collection, "practice", "an array", item_reader(PracticeSet::read))?;
         let exercises = read_optional_array(collection, "exercises", "an array", item_reader(read_exercise))?;
         let mut decks = read_optional_array(collection, "decks", "an array", item_reader(read_inline_deck))?;
         decks.retain(|deck| !matches!(deck, Item::Own(deck) if deck.slides.is_empty()));
@@ -119,16 +119,16 @@ fn parse_language_tag(json: &Value) -> Option<&str> {
 /// Validates only the fields needed to list a programming exercise, and returns its JSON unchanged.
 fn read_exercise(json: &Value) -> Result<Value, DocumentError> {
     let root = Path::Root("the exercise");
-    let object = Object::try_raw(json, &root)?;
-    object.try_required("id", EXPECTED_ID, parse_id)?;
+    let object = Object::raw(json, &root)?;
+    object.required("id", EXPECTED_ID, parse_id)?;
     read_text(&object, "title", bounds::TITLE_CHARS)?;
-    object.try_required("starter", "the code to begin with", Some)?;
+    object.required("starter", "the code to begin with", Some)?;
     Ok(json.clone())
 }
 
 fn read_inline_deck(json: &Value) -> Result<Deck, DocumentError> {
     let root = Path::Root("the deck");
-    Object::try_open(json, &root, "a deck", &["$schema", "version", "title", deck::SLIDES_FIELD])?;
+    Object::open(json, &root, "a deck", &["$schema", "version", "title", deck::SLIDES_FIELD])?;
     let object = open_versioned(json, &root)?;
     let deck = DeckFile::read(&object)?.map(Deck::from);
     deck.ok_or_else(|| object.missing(deck::SLIDES_FIELD, "an array of scenarios").into())
@@ -154,7 +154,7 @@ fn read_groups<T>(
     read: fn(&Value) -> Result<T, DocumentError>,
 ) -> Result<Vec<Group<T>>, DocumentError> {
     read_optional_array(collection, field, "an array of groups", |json, path| {
-        let object = Object::try_open(json, path, "a group", &["title", items])?;
+        let object = Object::open(json, path, "a group", &["title", items])?;
         Ok(Group {
             title: read_text(&object, "title", MAX_TITLE_CHARS)?,
             items: read_array(&object, items, "an array", item_reader(read))?,

@@ -45,12 +45,12 @@ pub enum Run {
 
 impl Run {
     /// Parses the content of a file that holds either a scenario or a share link.
-    pub fn try_from_file(text: &str) -> Result<Run, DocumentError> {
+    pub fn from_file(text: &str) -> Result<Run, DocumentError> {
         if link::in_file(text) { Run::from_link(text) } else { Ok(Run::from_scenario(Scenario::try_from_json(text)?)) }
     }
 
     fn from_link(text: &str) -> Result<Run, DocumentError> {
-        link::try_decode(text)?;
+        link::decode(text)?;
         Ok(Run::Link(text.to_owned()))
     }
 

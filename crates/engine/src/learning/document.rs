@@ -2,7 +2,7 @@
 
 use super::error::DocumentError;
 use super::{Challenge, Collection, EXPECTED_ID, Lesson, parse_id, parse_json};
-use consensus_simulation::scenario::fields::{FieldError, Object, try_array};
+use consensus_simulation::scenario::fields::{FieldError, Object, array};
 use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 
@@ -37,13 +37,13 @@ pub struct Progress {
 
 impl Document {
     /// Parses a file as the kind of document that its fields suggest. An error message refers to that kind.
-    pub fn try_from_json(text: &str) -> Result<Document, DocumentError> {
+    pub fn from_json(text: &str) -> Result<Document, DocumentError> {
         let json = parse_json(text)?;
         let has_any = |fields: &[&str]| fields.iter().any(|field| json.get(field).is_some());
         if has_any(&["mission", "goal", "allow"]) {
-            Challenge::try_from_json(text).map(|challenge| Document::Challenge(Box::new(challenge)))
+            Challenge::from_json(text).map(|challenge| Document::Challenge(Box::new(challenge)))
         } else if has_any(&["steps", "minutes"]) {
-            Lesson::try_from_json(text).map(|lesson| Document::Lesson(Box::new(lesson)))
+            Lesson::from_json(text).map(|lesson| Document::Lesson(Box::new(lesson)))
         } else if has_any(&["starter"]) {
             Err(DocumentError::IsExercise)
         } else if has_any(&["protocol"]) {
@@ -51,7 +51,7 @@ impl Document {
         } else if has_any(&["groups", "scenarios"])
             || (has_any(&["version", "title"]) && has_any(COLLECTION_LIST_FIELDS))
         {
-            Collection::try_from_json(text).map(Document::Collection)
+            Collection::from_json(text).map(Document::Collection)
         } else if has_any(&["lessons", "challenges"]) {
             Ok(Document::Progress(Progress::read(&json)?))
         } else {
@@ -63,14 +63,14 @@ impl Document {
 impl Progress {
     fn read(json: &Value) -> Result<Progress, FieldError> {
         let root = Path::Root("the progress");
-        let object = Object::try_open(json, &root, "saved progress", PROGRESS_FIELDS)?;
+        let object = Object::open(json, &root, "saved progress", PROGRESS_FIELDS)?;
         let read_ids = |field| -> Result<Vec<String>, FieldError> {
             let Some(json) = object.get(field) else { return Ok(Vec::new()) };
             let path = object.path_of(field);
             let read = |(index, json)| {
                 parse_id(json).ok_or_else(|| FieldError::unexpected(&Path::Index(&path, index), EXPECTED_ID, json))
             };
-            try_array(json, &path, "an array of ids")?.iter().enumerate().map(read).collect()
+            array(json, &path, "an array of ids")?.iter().enumerate().map(read).collect()
         };
         Ok(Progress { lessons: read_ids("lessons")?, challenges: read_ids("challenges")? })
     }

@@ -164,14 +164,14 @@ pub fn belongs(challenge: &Challenge, recording: &Recording) -> bool {
 
 /// Grades the claim that a challenge is impossible, by letting the model checker search for a run that reaches the
 /// goal.
-pub fn try_grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, ClaimError> {
+pub fn grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, ClaimError> {
     if challenge.handout {
         return Ok(ClaimVerdict::failed("A students’ copy cannot judge a claim. Mark it with the full file.").into());
     }
-    let Some(claim) = Claim::try_of(challenge)? else {
+    let Some(claim) = Claim::of(challenge)? else {
         return Ok(Grade::failed("The challenge is possible.".to_owned()));
     };
-    claim.try_examine(&challenge.scenario, threads).map(Grade::from)
+    claim.examine(&challenge.scenario, threads).map(Grade::from)
 }
 
 /// Names a field in which the two scenarios differ. Ignores descriptive text, the opening time, a later stop time, and
@@ -218,7 +218,7 @@ fn check_interventions(challenge: &Challenge, world: &World) -> Option<Reason> {
 /// Replays the learner's faults on all majority-based log protocols, and measures each one's longest stall. Reports a
 /// failure if the best and the worst protocol differ by less than `min_difference_us`.
 fn check_stall_difference(min_difference_us: u64, recording: &Recording, world: &World) -> Option<Reason> {
-    let measured = comparison::try_with_faults(recording.clone()).and_then(|mut scenario| {
+    let measured = comparison::with_faults(recording.clone()).and_then(|mut scenario| {
         scenario.stop.at_us = Some(world.now());
         scenario.stop.quiescent = false;
         comparison::protocols().map(|protocol| Ok((longest_stall_us(&scenario, protocol)?, protocol.title))).collect()
@@ -246,8 +246,8 @@ fn check_stall_difference(min_difference_us: u64, recording: &Recording, world: 
 /// and checks properties only if the script has `expect` steps.
 fn longest_stall_us(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<u64, ComparisonError> {
     let properties = scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
-    let scenario = comparison::try_on_protocol(scenario, protocol)?;
-    let mut world = Session::try_with(scenario, Vec::new(), Options { trace: true, properties })?.world().clone();
+    let scenario = comparison::on_protocol(scenario, protocol)?;
+    let mut world = Session::with(scenario, Vec::new(), Options { trace: true, properties })?.world().clone();
     while world.step() {}
     Ok(comparison::standstill(&world))
 }
@@ -274,9 +274,4 @@ fn check_message_delays(challenge: &Challenge, world: &World) -> Option<Reason> 
             event: ended.or(Some(message.sent)),
         })
     })
-}
-
-/// Like [`try_grade_claim`], but returns the error as text.
-pub fn grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, String> {
-    try_grade_claim(challenge, threads).map_err(|error| error.to_string())
 }

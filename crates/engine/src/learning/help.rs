@@ -39,11 +39,9 @@ impl Help {
             hints: read_optional_array(object, "hints", "an array of hints", |json, path| {
                 Ok(parse_text(json, path, MAX_HINT_CHARS)?)
             })?,
-            withhold_solution: object
-                .try_optional("withhold_solution", "true or false", Value::as_bool)?
-                .unwrap_or(false),
+            withhold_solution: object.optional("withhold_solution", "true or false", Value::as_bool)?.unwrap_or(false),
             dead_ends: read_optional_array(object, "dead_ends", "an array of dead ends", |json, path| {
-                let dead_end = Object::try_open(json, path, "a dead end", &["when", "text"])?;
+                let dead_end = Object::open(json, path, "a dead end", &["when", "text"])?;
                 Ok(DeadEnd {
                     when: read_condition(&dead_end, "when", nodes)?,
                     text: read_text(&dead_end, "text", MAX_HINT_CHARS)?,
@@ -54,9 +52,9 @@ impl Help {
 
     /// Checks that the reference solution passes through no dead end between `first_event` and `solved`, the state in
     /// which it reaches the goal. The error names the offending dead end.
-    pub fn try_check(&self, first_event: u32, solved: &World) -> Result<(), SolutionError> {
+    pub fn check(&self, first_event: u32, solved: &World) -> Result<(), SolutionError> {
         for (index, dead_end) in self.dead_ends.iter().enumerate() {
-            let mut world = solved.try_at_start()?;
+            let mut world = solved.at_start()?;
             let mut evaluation = Evaluation::before(dead_end.when.clone(), &world);
             while world.events() < solved.events() {
                 if evaluation.holds(&world) && world.events() >= first_event {

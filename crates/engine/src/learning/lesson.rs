@@ -269,7 +269,7 @@ fn fill_placeholders(text: &str, answer: &Answer, world: &World) -> String {
 
 /// Returns the nodes in the order in which their conditions come to hold.
 fn satisfaction_order(conditions: &[Condition], world: &World) -> Vec<NodeId> {
-    let Ok(mut past) = world.try_at_start() else { return Vec::new() };
+    let Ok(mut past) = world.at_start() else { return Vec::new() };
     let mut pending: Vec<_> = NodeId::all(conditions.len())
         .zip(conditions)
         .map(|(node, condition)| (node, evaluation::Evaluation::before(condition.clone(), &past)))

@@ -59,7 +59,7 @@ pub use error::{ClaimError, DocumentError, DocumentProblem, LessonError, LessonP
 pub use grade::{Grade, Reason, grade};
 pub use lesson::Lesson;
 
-use consensus_simulation::scenario::fields::{FieldError, Object, try_array};
+use consensus_simulation::scenario::fields::{FieldError, Object, array};
 use consensus_simulation::scenario::json::{Path, unsigned};
 use consensus_simulation::scenario::{Condition, Scenario, bounds, json, library, parse};
 use serde_json::Value;
@@ -76,26 +76,26 @@ const EXPECTED_ID: &str = "a name of lowercase letters, digits and hyphens";
 
 /// Parses the content of a file as JSON, after checking its size.
 fn parse_json(text: &str) -> Result<Value, DocumentError> {
-    consensus_simulation::input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
-    Ok(json::try_parse(text.as_bytes())?)
+    consensus_simulation::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
+    Ok(json::parse(text.as_bytes())?)
 }
 
 /// Returns the root object of a file after checking its format version. Call this before checking other fields, because
 /// a later version may have fields that this one does not know.
 fn open_versioned<'a>(json: &'a Value, root: &'a Path<'a>) -> Result<Object<'a>, DocumentError> {
-    let object = Object::try_raw(json, root)?;
+    let object = Object::raw(json, root)?;
     // Only a programming exercise has starter code. The workbench reads those files.
     if object.get("starter").is_some() {
         return Err(DocumentError::IsExercise);
     }
-    object.try_required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
-    object.try_optional("$schema", "a string", Value::as_str)?;
+    object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
+    object.optional("$schema", "a string", Value::as_str)?;
     Ok(object)
 }
 
 /// Reads the required field `name`, a string of 1 to `max_chars` characters.
 fn read_text(object: &Object<'_>, name: &str, max_chars: usize) -> Result<String, FieldError> {
-    let json = object.try_required(name, format_args!("a string of 1 to {max_chars} characters"), Some)?;
+    let json = object.required(name, format_args!("a string of 1 to {max_chars} characters"), Some)?;
     parse_text(json, &object.path_of(name), max_chars)
 }
 
@@ -128,9 +128,9 @@ fn read_array<T>(
     expected: &str,
     mut read: impl FnMut(&Value, &Path<'_>) -> Result<T, DocumentError>,
 ) -> Result<Vec<T>, DocumentError> {
-    let json = object.try_required(name, expected, Some)?;
+    let json = object.required(name, expected, Some)?;
     let path = object.path_of(name);
-    let items = try_array(json, &path, expected)?;
+    let items = array(json, &path, expected)?;
     if items.is_empty() {
         return Err(FieldError::invalid(&path, expected, "none").into());
     }
@@ -163,7 +163,7 @@ fn read_scenario(object: &Object<'_>) -> Result<Option<Scenario>, DocumentError>
 /// Reads the field `name`, a condition on a run with this number of nodes.
 fn read_condition(object: &Object<'_>, name: &str, nodes: u8) -> Result<Condition, FieldError> {
     consensus_simulation::scenario::condition::read(
-        object.try_required(name, "a condition", Some)?,
+        object.required(name, "a condition", Some)?,
         &object.path_of(name),
         nodes,
     )

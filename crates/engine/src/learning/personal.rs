@@ -38,7 +38,7 @@ impl Personal {
             _ => unsigned(json, 2, MOST_INSTANCES).map(Some),
         };
         let expected = format_args!("true, false, or a number of instances from 2 to {MOST_INSTANCES}");
-        let instances = challenge.try_optional("personal", expected, parse_instances)?.flatten();
+        let instances = challenge.optional("personal", expected, parse_instances)?.flatten();
         let seeds = read_optional_array(challenge, "seeds", "an array of seeds", |json, path| {
             json.as_u64().ok_or_else(|| FieldError::unexpected(path, "a seed", json).into())
         })?;
@@ -50,7 +50,7 @@ impl Personal {
         let parse_class_seeds = |json: &Value| -> Option<Vec<_>> {
             json.as_object()?.iter().map(|(code, seed)| Some((code.clone(), seed.as_u64()?))).collect()
         };
-        let class_seeds = challenge.try_optional("class_seeds", "an object of seeds", parse_class_seeds)?;
+        let class_seeds = challenge.optional("class_seeds", "an object of seeds", parse_class_seeds)?;
         if class_seeds.is_some() && seeds.is_empty() {
             return Err(challenge.expected("class_seeds", "only in a personal handout, beside seeds").into());
         }

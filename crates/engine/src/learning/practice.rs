@@ -67,24 +67,24 @@ impl PracticeSet {
     }
 
     /// Reads a set. The error is one sentence that begins with the field's path.
-    pub fn try_read(json: &Value) -> Result<PracticeSet, DocumentError> {
+    pub fn read(json: &Value) -> Result<PracticeSet, DocumentError> {
         let object = open_versioned(json, &Path::Root("the practice set"))?;
-        object.try_check("a practice set", FIELDS)?;
+        object.check("a practice set", FIELDS)?;
         let questions =
             read_array(&object, "questions", "an array of kinds of question", read_question_group)?.concat();
         let count = questions.len();
         if count > MOST_QUESTIONS {
             return Err(object.invalid("questions", format_args!("at most {MOST_QUESTIONS}"), count).into());
         }
-        let id = object.try_required("id", EXPECTED_ID, parse_id)?;
+        let id = object.required("id", EXPECTED_ID, parse_id)?;
         let title = read_text(&object, "title", MAX_TITLE_CHARS)?;
-        let pass = object.try_integer("pass", "a number of right answers", 1, count as u64)?;
+        let pass = object.integer("pass", "a number of right answers", 1, count as u64)?;
         let pass = pass.map_or(count, |pass| pass as usize);
-        let handout = object.try_optional("handout", "true or false", Value::as_bool)?.unwrap_or(false);
+        let handout = object.optional("handout", "true or false", Value::as_bool)?.unwrap_or(false);
         Ok(PracticeSet { id, title, questions, pass, student_id: read_student_id(&object)?, handout })
     }
 
-    /// Serialises the set in the format that [`PracticeSet::try_read`] accepts. Omits `handout`, which earlier
+    /// Serialises the set in the format that [`PracticeSet::read`] accepts. Omits `handout`, which earlier
     /// releases reject in a link.
     pub fn to_value(&self) -> Value {
         let mut json =
@@ -104,7 +104,7 @@ fn read_question_group(json: &Value, path: &Path<'_>) -> Result<Vec<&'static str
         let kind = parse_kind(json).ok_or_else(|| FieldError::unexpected(path, expected, json))?;
         return Ok(vec![kind]);
     }
-    let object = Object::try_open(json, path, "a group of questions", &["kind", "count"])?;
-    let count = object.try_integer("count", "a number", 1, MOST_QUESTIONS as u64)?.unwrap_or(1);
-    Ok(vec![object.try_required("kind", expected, parse_kind)?; count as usize])
+    let object = Object::open(json, path, "a group of questions", &["kind", "count"])?;
+    let count = object.integer("count", "a number", 1, MOST_QUESTIONS as u64)?.unwrap_or(1);
+    Ok(vec![object.required("kind", expected, parse_kind)?; count as usize])
 }

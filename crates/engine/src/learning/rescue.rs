@@ -14,8 +14,8 @@ pub fn last_chance(challenge: &Challenge, recording: &Recording) -> Option<u64> 
         return None;
     }
     let Solution::Steps(steps) = &challenge.solution else { return None };
-    let begin = u64::from(challenge.try_open().ok()?.world().events());
-    let replayed_events = Session::try_open(recording.clone()).ok()?.head().events();
+    let begin = u64::from(challenge.open().ok()?.world().events());
+    let replayed_events = Session::open(recording.clone()).ok()?.head().events();
     let end = recording.cursor.unwrap_or(u64::MAX).min(u64::from(replayed_events));
     let is_winnable = |event: u64| can_be_won(challenge, steps, recording, event);
     // Search the ranges between the learner's interventions, latest first.
@@ -54,12 +54,12 @@ fn can_be_won(challenge: &Challenge, steps: &[Step], recording: &Recording, even
         recording.interventions.iter().filter(|intervention| intervention.event < event).cloned().collect();
     (0..=steps.len()).any(|skipped_steps| {
         let Ok(mut session) =
-            Session::try_with(recording.scenario.clone(), earlier_interventions.clone(), Default::default())
+            Session::with(recording.scenario.clone(), earlier_interventions.clone(), Default::default())
         else {
             return false;
         };
         session.seek(event as u32);
-        solution::try_play(&mut session, &steps[skipped_steps..]).is_ok()
+        solution::play(&mut session, &steps[skipped_steps..]).is_ok()
             && session.run_until(challenge.goal.clone())
             && grade(challenge, &session.recording()).met
     })

@@ -5,7 +5,7 @@ use crate::session::Session;
 use consensus_simulation::scenario::Step;
 
 /// Executes `steps` in a run, from its present moment on. The error names the first step that has no effect.
-pub fn try_play(session: &mut Session, steps: &[Step]) -> Result<(), SolutionError> {
+pub fn play(session: &mut Session, steps: &[Step]) -> Result<(), SolutionError> {
     session.start_nodes();
     for (index, step) in steps.iter().enumerate() {
         match step.at_us {
@@ -21,9 +21,4 @@ pub fn try_play(session: &mut Session, steps: &[Step]) -> Result<(), SolutionErr
     }
     session.run_pending_events();
     Ok(())
-}
-
-/// Like [`try_play`], but returns the error as text.
-pub fn play(session: &mut Session, steps: &[Step]) -> Result<(), String> {
-    try_play(session, steps).map_err(|error| error.to_string())
 }

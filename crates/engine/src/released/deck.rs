@@ -18,7 +18,7 @@ const NARRATION_PARAMETER: &str = "&narration=";
 impl Deck {
     /// Reads the deck of a collection, and ignores its lessons and challenges. Returns `None` if it lists no runs. The
     /// error is one sentence that begins with the field's path.
-    pub fn try_from_json(text: &str) -> Result<Option<Deck>, DocumentError> {
+    pub fn from_json(text: &str) -> Result<Option<Deck>, DocumentError> {
         Ok(DeckFile::from_json(text)?.map(Deck::from).filter(|deck| !deck.slides.is_empty()))
     }
 }
@@ -65,7 +65,7 @@ impl Run {
         let Run::Link(link) = self else { return None };
         let (_, encoded) = link.rsplit_once(NARRATION_PARAMETER)?;
         let bytes = BASE64URL.decode(encoded.trim_end()).ok()?;
-        let json = json::try_parse(&bytes).ok()?;
-        Narration::read(&Object::try_raw(&json, &Path::Root("the slide")).ok()?).ok()
+        let json = json::parse(&bytes).ok()?;
+        Narration::read(&Object::raw(&json, &Path::Root("the slide")).ok()?).ok()
     }
 }

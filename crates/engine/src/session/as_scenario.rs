@@ -33,13 +33,13 @@ pub enum ScriptError {
 impl Session {
     /// Returns a scenario that produces the same events in the same order as the whole run of `recording`. The error
     /// names the intervention that a script cannot reproduce.
-    pub fn try_as_scenario(recording: Recording) -> Result<Scenario, ScriptError> {
+    pub fn as_scenario(recording: Recording) -> Result<Scenario, ScriptError> {
         let Recording { mut scenario, interventions, .. } = recording;
-        let mut original = Session::try_with(scenario.clone(), interventions.clone(), Default::default())?;
+        let mut original = Session::with(scenario.clone(), interventions.clone(), Default::default())?;
         scenario.script = merge_into_script(&scenario, &interventions, &mut original)?;
         original.run();
 
-        let scenario = scenario.try_checked()?;
+        let scenario = scenario.checked()?;
         let mut scripted = Session::try_new(scenario.clone())?;
         scripted.run();
         let Some(event) = first_difference(original.world(), scripted.world()) else { return Ok(scenario) };

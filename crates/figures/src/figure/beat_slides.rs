@@ -13,8 +13,6 @@ use std::ops::Range;
 
 /// The maximum number of slides in a series.
 pub const MAX_SLIDES: usize = 100;
-/// The earlier name of [`MAX_SLIDES`].
-pub const MOST_SLIDES: usize = MAX_SLIDES;
 
 /// One 16:9 slide for each beat of a run. All slides share one size and layout, so the nodes, columns, legend and
 /// caption do not move between them.
@@ -25,7 +23,7 @@ pub const MOST_SLIDES: usize = MAX_SLIDES;
 ///
 /// let mut session = Session::try_new(library::find("paxos-two-phases").unwrap().try_scenario()?)?;
 /// session.run();
-/// let slides = Slides::try_of(&session, 0, &Request::default(), &Options::default())?;
+/// let slides = Slides::of(&session, 0, &Request::default(), &Options::default())?;
 /// assert!(slides.svgs()[0].contains("Prepare"));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
@@ -39,7 +37,7 @@ impl Slides {
     ///
     /// By default, the slides cover the run from its start to the cursor, or to the end of what the scenario
     /// demonstrates if that is later. Fails if an option does not apply to slides, or if the range has no beats.
-    pub fn try_of(session: &Session, now_us: u64, request: &Request, options: &Options) -> Result<Slides, FigureError> {
+    pub fn of(session: &Session, now_us: u64, request: &Request, options: &Options) -> Result<Slides, FigureError> {
         // Slides always show rows, so reject every option that selects another kind of figure.
         if request.kind == Some(Kind::Spacetime)
             || request.steps.is_some()
@@ -54,8 +52,7 @@ impl Slides {
         }
         // Resolve the range as for a space–time diagram, the only kind of figure that accepts one.
         let with_range = Request { kind: Some(Kind::Spacetime), ..request.clone() };
-        let figure =
-            Figure::try_with(session, now_us, &with_range, &Options { whole_point: true, ..Options::default() })?;
+        let figure = Figure::with(session, now_us, &with_range, &Options { whole_point: true, ..Options::default() })?;
         let mut story = Story::new(figure.session(), event_range(&figure));
         let is_truncated = story.get(MAX_SLIDES).is_some();
         let beats = &story.known()[..story.known().len().min(MAX_SLIDES)];

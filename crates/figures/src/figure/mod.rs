@@ -75,7 +75,7 @@ pub mod svg;
 pub mod symbol;
 pub mod words;
 
-pub use beat_slides::{MAX_SLIDES, MOST_SLIDES, Slides};
+pub use beat_slides::{MAX_SLIDES, Slides};
 #[doc(hidden)]
 pub use episode_figure::episode_names;
 pub use error::FigureError;
@@ -199,11 +199,11 @@ impl<'a> Figure<'a> {
     /// Prepares a figure of `session` without moving its cursor. `now_us` is the simulated time on the page, µs. Fails
     /// if the request is invalid.
     pub fn try_of(session: &'a Session, now_us: u64, request: &Request) -> Result<Figure<'a>, FigureError> {
-        Figure::try_with(session, now_us, request, &Options::default())
+        Figure::with(session, now_us, request, &Options::default())
     }
 
     /// Does the same as [`Figure::try_of`], with further choices. Any of them makes the space–time diagram the default.
-    pub fn try_with(
+    pub fn with(
         session: &'a Session,
         now_us: u64,
         request: &Request,
@@ -426,7 +426,7 @@ impl<'a> Figure<'a> {
     }
 
     /// Returns the range as a Mermaid sequence diagram. Fails for the rows, a storyboard or too long a range.
-    pub fn try_mermaid(&self) -> Result<String, FigureError> {
+    pub fn mermaid(&self) -> Result<String, FigureError> {
         if self.request.kind == Some(Kind::Rows) || self.options.storyboard {
             return Err(FigureError::UnsupportedByMermaid);
         }
@@ -541,7 +541,7 @@ fn end_of_script(world: &World, request: &Request) -> Option<Moment> {
 
 /// Plays the run of `session` again up to `to`, or to its end if that is earlier. Returns it with its time, µs.
 fn replay(session: &Session, to: Moment) -> Result<(Session, u64), SettingsError> {
-    let mut replayed = Session::try_open(Recording { cursor: Some(0), ..session.recording() })?;
+    let mut replayed = Session::open(Recording { cursor: Some(0), ..session.recording() })?;
     let mut now_us = 0;
     match to {
         Moment::Event(event) => replayed.seek(event),

@@ -24,7 +24,7 @@ fn play_to_end(session: &Session) -> Option<Session> {
     if !session.interventions().is_empty() || session.world().now() > session.scenario().opens_at_us? {
         return None;
     }
-    let mut finished = Session::try_open(Recording { cursor: Some(0), ..session.recording() }).ok()?;
+    let mut finished = Session::open(Recording { cursor: Some(0), ..session.recording() }).ok()?;
     finished.step_until(MAX_EVENTS, |world| !world.scripted());
     if finished.world().network().manual() {
         finished.run_pending_events();
@@ -82,7 +82,7 @@ impl Figure<'_> {
             None => 0,
         };
         let recording = otherwise.clone().or_else(|| shipped_ending(session, from));
-        let other_ending = recording.map(Session::try_open).transpose()?;
+        let other_ending = recording.map(Session::open).transpose()?;
         self.storyboard = Some(Storyboard::of(session, from, other_ending.as_ref())?);
         Ok(self)
     }

@@ -11,8 +11,6 @@ use consensus_engine::simulation::{Event, EventKind, Trace};
 
 /// The maximum cluster size for which every event's vector clock is stored. Longer vectors do not fit in a diagram.
 pub const MAX_NODES: usize = 7;
-/// The earlier name of [`MAX_NODES`].
-pub const MOST_NODES: usize = MAX_NODES;
 
 /// A kind of logical clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -189,11 +189,6 @@ impl SpacetimeDiagram {
         self.max_scroll_back
     }
 
-    /// The earlier name of [`Self::max_scroll_back`].
-    pub fn most_back(&self) -> usize {
-        self.max_scroll_back()
-    }
-
     /// Returns the width for a window that follows the present: that of `window`, or less if the labels of an election
     /// would not fit. The last few beats stay visible.
     pub fn fitting_width(&mut self, session: &Session, window: &Window) -> u64 {

@@ -34,7 +34,7 @@ pub(crate) mod story;
 pub(crate) mod transcript;
 pub mod words;
 
-pub use crate::released::{history, shapes};
+pub use crate::released::shapes;
 
 use crate::spacetime::rounds::{Round, Rounds};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
@@ -215,7 +215,7 @@ mod tests {
 
     #[test]
     fn a_commit_is_explained_by_a_quorum_of_three_of_five() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(2 * setup::OPENING_US, 100_000);
         let mut seen = 0;
         for position in 3..9 {

@@ -181,7 +181,7 @@ mod tests {
 
     #[test]
     fn a_round_commits_at_its_second_reply() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(2 * setup::OPENING_US, 100_000);
         let mut rounds = Rounds::default();
         rounds.read(&session, 0, session.world().events());

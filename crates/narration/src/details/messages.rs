@@ -163,7 +163,7 @@ mod tests {
 
     #[test]
     fn messages_are_described_in_sentences() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         let mut sentences = BTreeSet::new();
         while session.world().now() < 2 * setup::OPENING_US && session.step() {
             sentences.extend(Messages::of(session.world(), 0).lines.into_iter().map(|line| line.sentence));
@@ -177,7 +177,7 @@ mod tests {
     #[test]
     fn every_protocol_describes_all_its_messages() {
         for entry in library::LIBRARY {
-            let mut session = Session::new(entry.scenario().unwrap()).unwrap();
+            let mut session = Session::try_new(entry.try_scenario().unwrap()).unwrap();
             for _ in 0..400 {
                 for line in Messages::of(session.world(), 0).lines {
                     let gap = ["  ", " ,", " ."].iter().any(|gap| line.sentence.contains(gap));

@@ -221,7 +221,7 @@ mod tests {
 
     #[test]
     fn changes_by_the_last_event_are_marked() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         let leader = session.world().leaderships().last().unwrap().node;
         let mut before = WorldBefore::default();

@@ -4,9 +4,6 @@ use super::timer::PendingTimer;
 use consensus_engine::protocol::{TimerPurpose, Wait};
 use consensus_views::english::{count, nodes};
 
-/// A note on the effect of a crash. The page does not use it, but it is part of the released API.
-pub const FORGETS: &str = "If it crashes now, its memory is lost.";
-
 /// Says what a node does when a timer fires. `election_action` is the protocol's phrase for [`TimerPurpose::Election`].
 pub fn timer(timer: &PendingTimer, election_action: &str) -> String {
     let when = timer.due_us.map_or_else(String::new, |us| format!(" in {} ms", us / 1000));

@@ -171,7 +171,7 @@ mod tests {
     fn a_byzantine_node_and_a_crash_break_a_liveness_assumption() {
         let file = r#"{"version": 1, "protocol": "pbft", "nodes": 4, "network": {"model": "synchronous"},
             "settings": {"liars": 1}, "script": [{"at_ms": 1, "do": "crash", "node": 3}], "stop": {"at_ms": 100}}"#;
-        let mut session = Session::new(Scenario::from_json(file).unwrap()).unwrap();
+        let mut session = Session::try_new(Scenario::try_from_json(file).unwrap()).unwrap();
         session.run();
         let Properties { broken, outside, .. } = Properties::of(&session, None);
         let broken: Vec<_> = broken.iter().map(|line| (line.sentence, line.at, line.safety)).collect();

@@ -119,10 +119,10 @@ mod tests {
 
     #[test]
     fn every_commit_has_a_quorum() {
-        let paxos = library::shipped("paxos-one-value").unwrap().scenario().unwrap();
+        let paxos = library::shipped("paxos-one-value").unwrap().try_scenario().unwrap();
         for scenario in [setup::opening(), paxos] {
             let n = usize::from(scenario.nodes);
-            let mut session = Session::new(scenario).unwrap();
+            let mut session = Session::try_new(scenario).unwrap();
             session.play(5_000_000, 3000);
             let milestones = &session.head().trace().milestones;
             let commits =

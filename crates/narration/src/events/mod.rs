@@ -151,7 +151,7 @@ mod tests {
 
     #[test]
     fn the_list_has_the_visible_events_and_a_search_finds_all() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(20_000_000, 30_000);
         session.seek(9_000);
         let mut search = Search::default();

@@ -1,7 +1,5 @@
 //! The labels and messages of the model checker's dialog.
 
-pub use crate::released::verdict::{verdict, verdict_on};
-
 use consensus_views::english::thousands;
 
 pub const TITLE: &str = "Check all runs within bounds";

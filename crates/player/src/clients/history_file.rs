@@ -45,11 +45,11 @@ pub enum HistoryFileError {
 }
 
 /// Decompresses a file if necessary, and decodes it as text.
-pub fn try_text(bytes: Vec<u8>) -> Result<String, FileError> {
-    Ok(input::try_text(&input::try_unpacked(bytes, LARGEST)?)?.into_owned())
+pub fn text(bytes: Vec<u8>) -> Result<String, FileError> {
+    Ok(input::text(&input::unpacked(bytes, LARGEST)?)?.into_owned())
 }
 
-/// Appends the parser's options to a file's text, because a checker job carries only one string. [`try_read`] splits
+/// Appends the parser's options to a file's text, because a checker job carries only one string. [`read`] splits
 /// them off again.
 pub fn with_options(text: &str, options: &Options) -> String {
     format!("{text}{OPTIONS_SEPARATOR}{}", serde_json::json!(options))
@@ -66,19 +66,19 @@ fn split_options(text: &str) -> (&str, Options) {
 }
 
 /// Parses a history file, and returns a linearizability search that has not started yet.
-pub fn try_read(text: &str) -> Result<Judge<History>, HistoryFileError> {
+pub fn read(text: &str) -> Result<Judge<History>, HistoryFileError> {
     let (text, options) = split_options(text);
     if text.len() > LARGEST {
         return Err(HistoryFileError::TooLarge { max_bytes: LARGEST });
     }
-    let history = linearizable::try_parse_with(text, &options).map_err(HistoryFileError::Unreadable)?;
+    let history = linearizable::parse_with(text, &options).map_err(HistoryFileError::Unreadable)?;
     Ok(Judge::new(history, linearizable::DEFAULT_STEPS))
 }
 
 impl JudgedHistory {
     /// Parses a history file and runs the search to its end.
-    pub fn try_of_file(text: &str) -> Result<JudgedHistory, HistoryFileError> {
-        let mut judge = try_read(text)?;
+    pub fn of_file(text: &str) -> Result<JudgedHistory, HistoryFileError> {
+        let mut judge = read(text)?;
         judge.run(u64::MAX);
         Ok(JudgedHistory::of(&judge))
     }
@@ -252,16 +252,6 @@ fn renumber_times(operations: &mut [Operation]) -> u64 {
     times.len() as u64
 }
 
-/// Like [`try_text`], but returns the error as text.
-pub fn text(bytes: Vec<u8>) -> Result<String, String> {
-    try_text(bytes).map_err(|error| error.to_string())
-}
-
-/// Like [`try_read`], but returns the error as text.
-pub fn read(text: &str) -> Result<Judge<History>, String> {
-    try_read(text).map_err(|error| error.to_string())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -332,7 +322,7 @@ mod tests {
 
     #[test]
     fn a_damaged_file_is_rejected_with_a_short_message() {
-        let error_for = |text| JudgedHistory::of_file(text).unwrap_err();
+        let error_for = |text| JudgedHistory::of_file(text).unwrap_err().to_string();
         assert_eq!(error_for(" \n"), "This text cannot be read as a history: there are no operations to check.");
         assert_eq!(
             error_for("\n0 :ok :read 1"),

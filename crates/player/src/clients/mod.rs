@@ -118,8 +118,8 @@ pub struct Clients {
 
 impl Clients {
     /// Builds the view of a history file.
-    pub fn try_of_file(text: &str) -> Result<Clients, HistoryFileError> {
-        JudgedHistory::try_of_file(text).map(|judged| judged.clients)
+    pub fn of_file(text: &str) -> Result<Clients, HistoryFileError> {
+        JudgedHistory::of_file(text).map(|judged| judged.clients)
     }
 }
 
@@ -149,7 +149,7 @@ mod tests {
 
     #[test]
     fn the_clients_of_the_opening_run_see_their_own_commands() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(3_000_000, 100_000);
         let clients = Clients::of_run(&session, session.world().now(), 12, &mut LastConflict::default());
         assert_eq!(clients.rows, ["A", "B", "C"]);
@@ -176,8 +176,8 @@ mod tests {
             "network": { "model": "partially-synchronous", "min_ms": 5, "delta_ms": 10 },
             "clients": { "state_machine": "register" },
         });
-        let scenario = consensus_engine::scenario::Scenario::from_json(file.to_string()).unwrap();
-        let mut session = Session::new(scenario).unwrap();
+        let scenario = consensus_engine::scenario::Scenario::try_from_json(file.to_string()).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.run();
         let clients = Clients::of_run(&session, session.world().now(), 12, &mut LastConflict::default());
         assert_eq!(clients.answers, Answers::TooHard);
@@ -186,7 +186,7 @@ mod tests {
     #[test]
     fn the_conflict_of_a_run_is_a_pair_of_answers() {
         let pair = |variant: &str| {
-            let mut session = Session::new(library::bug("raft", variant).unwrap().scenario().unwrap()).unwrap();
+            let mut session = Session::try_new(library::bug("raft", variant).unwrap().try_scenario().unwrap()).unwrap();
             session.run();
             let clients = Clients::of_run(&session, session.world().now(), 12, &mut LastConflict::default());
             let Answers::Impossible(Some(conflict)) = &clients.answers else { panic!("{clients:?}") };

@@ -49,7 +49,7 @@ fn violation_event(world: &World) -> Option<u32> {
 
 /// Finds the conflict in a run by exporting its history as a file and checking that file.
 fn find_conflict(world: &World) -> Option<ConflictIndexes> {
-    let mut judge = Judge::new(linearizable::try_parse(&report::history(world)).ok()?, MAX_SEARCH_STEPS);
+    let mut judge = Judge::new(linearizable::parse(&report::history(world)).ok()?, MAX_SEARCH_STEPS);
     judge.run(MAX_SEARCH_STEPS);
     let ExplainedConflict { conflict, order } = history_file::explain_conflict(&judge, judge.explain().witness)?;
 

@@ -17,7 +17,7 @@ const US_PER_MS: u64 = 1000;
 
 /// Returns the scenario's Byzantine nodes and their start time, or `None` if all nodes are honest.
 pub(super) fn of(scenario: &Scenario) -> Option<ByzantineConfig> {
-    ByzantineConfig::try_read(&scenario.setup()).ok().filter(|liars| !liars.nodes.is_empty())
+    ByzantineConfig::read(&scenario.setup()).ok().filter(|liars| !liars.nodes.is_empty())
 }
 
 /// Returns the first node that leads at or after the start of the Byzantine fault, if that node is Byzantine.
@@ -58,7 +58,7 @@ pub(super) fn moved_to_leader(mut scenario: Scenario, old_leader: NodeId, roles:
 /// Simulates until the first whole millisecond, at or after `from_us`, at which a node leads. Returns that node and the
 /// time in µs, or `None` if the run ends first.
 fn first_leader_since(scenario: Scenario, from_us: u64, roles: &FaultRoles) -> Option<(NodeId, u64)> {
-    let mut session = Session::try_with(scenario, Vec::new(), Options { trace: false, properties: false }).ok()?;
+    let mut session = Session::with(scenario, Vec::new(), Options { trace: false, properties: false }).ok()?;
     session.start_nodes();
     let mut world = session.world().clone();
     world.follow_roles(roles);
@@ -69,7 +69,7 @@ fn first_leader_since(scenario: Scenario, from_us: u64, roles: &FaultRoles) -> O
                 return None;
             }
         }
-        if let Ok(leader) = world.try_node_named(LEADER, NodeState::Up) {
+        if let Ok(leader) = world.node_named(LEADER, NodeState::Up) {
             return Some((leader, at));
         }
         at = (world.next_at()? + 1).next_multiple_of(US_PER_MS);

@@ -87,7 +87,7 @@ impl FaultChoice {
     }
 
     /// Replaces the faults of `recording` with this fault.
-    pub fn try_applied_to(self, recording: Recording) -> Result<Recording, FaultChoiceError> {
+    pub fn applied_to(self, recording: Recording) -> Result<Recording, FaultChoiceError> {
         let original = &recording.scenario;
         let model = match self {
             Self::Own => return Ok(recording),
@@ -119,7 +119,7 @@ impl FaultChoice {
                 // Simulate the start of the run, to find out which node leads.
                 let mut session = Session::try_new(scenario)?;
                 session.advance(OPENING_US);
-                return Ok(setup::liars::try_with_lying_leader(&session)?);
+                return Ok(setup::liars::with_lying_leader(&session)?);
             }
             Self::Own | Self::Unstable | Self::None => {}
         }

@@ -14,7 +14,7 @@ pub mod words;
 
 pub use choice::{FaultChoice, FaultChoiceError};
 pub use faults::Mark;
-pub use protocols::{try_with_same_faults, with_same_faults};
+pub use protocols::with_same_faults;
 pub use stalls::{Reason, Spell, Stall};
 
 /// Helpers for the web page. They are not part of the stable API.
@@ -203,7 +203,7 @@ pub struct Comparing {
 
 impl Comparing {
     /// Prepares a comparison that repeats the faults of `recording`.
-    pub fn try_new(recording: Recording, kind: Kind) -> Result<Comparing, ComparisonError> {
+    pub fn new(recording: Recording, kind: Kind) -> Result<Comparing, ComparisonError> {
         let interventions = recording.interventions.len();
         let mut world = Session::initial_world(recording)?;
         while world.interventions().len() < interventions && world.step() {}
@@ -328,7 +328,7 @@ impl Comparing {
         // Only a bar's first run is drawn, so only that run needs a trace and property checks.
         let is_drawn = self.comparison.bars[bar].awaits_first_run();
         let options = Options { trace: is_drawn, properties: is_drawn };
-        if let Ok(session) = Session::try_with(scenario, Vec::new(), options) {
+        if let Ok(session) = Session::with(scenario, Vec::new(), options) {
             let observer = if is_drawn { Some(StallObserver::default()) } else { None };
             let mut world = session.world().clone();
             world.follow_roles(&self.roles[bar]);
@@ -406,7 +406,7 @@ mod tests {
     use consensus_engine::scenario::library;
 
     fn run_comparison(stem: &str, kind: Kind) -> Comparison {
-        let scenario = library::find(stem).unwrap().scenario().unwrap();
+        let scenario = library::find(stem).unwrap().try_scenario().unwrap();
         let mut comparing = Comparing::new(Recording::new(scenario), kind).unwrap();
         while comparing.advance(10_000) {}
         comparing.comparison
@@ -432,7 +432,7 @@ mod tests {
 
     #[test]
     fn each_protocol_loses_its_own_leader() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.advance(2_000_000);
         let leader = session.world().leaderships().last().unwrap().node;
         assert!(session.perform(Verb::Crash { node: leader }));
@@ -466,7 +466,7 @@ mod tests {
 
     #[test]
     fn a_broken_variant_is_compared_with_the_correct_protocol() {
-        let storm = library::find("storm-raft").unwrap().scenario().unwrap();
+        let storm = library::find("storm-raft").unwrap().try_scenario().unwrap();
         assert_eq!(Kind::of(&storm), [Kind::Protocols, Kind::Networks]);
         let broken = Scenario { variant: "commit-to-log-length", ..storm };
         assert!(Kind::of(&broken).contains(&Kind::Rule));

@@ -46,7 +46,7 @@ pub(super) fn left_out(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
 pub(super) fn scenarios(scenario: &Scenario) -> Result<Vec<Scenario>, ComparisonError> {
     let clean = Scenario { script: Vec::new(), ..scenario.clone() };
     let adapt = |protocol| {
-        let mut adapted = comparison::try_on_protocol(&clean, protocol)?;
+        let mut adapted = comparison::on_protocol(&clean, protocol)?;
         if !is_authored(scenario) {
             timeout::equalize(&mut adapted, scenario);
         }
@@ -57,18 +57,13 @@ pub(super) fn scenarios(scenario: &Scenario) -> Result<Vec<Scenario>, Comparison
 
 /// Adapts a scenario to another protocol. Faults of the leader apply to that protocol's own leader, or to a substitute
 /// node if it has none.
-pub fn try_with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
-    let mut adapted = comparison::try_on_protocol(scenario, protocol)?;
+pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
+    let mut adapted = comparison::on_protocol(scenario, protocol)?;
     substitute_leader(&mut adapted);
     Ok(match byzantine::byzantine_leader(scenario) {
         Some(leader) => byzantine::moved_to_leader(adapted, leader, &FaultRoles::default()),
         None => adapted,
     })
-}
-
-/// Like [`try_with_same_faults`], but returns the error as text.
-pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
-    try_with_same_faults(scenario, protocol).map_err(|error| error.to_string())
 }
 
 #[cfg(test)]

@@ -18,7 +18,6 @@
 //! [`Run`] is the result of a trial for one seed.
 
 mod example;
-mod released_words;
 mod table;
 mod table_words;
 pub mod words;
@@ -297,7 +296,7 @@ fn leader_before(scenario: &Scenario, at: u64) -> Option<NodeId> {
     }
     let mut world = start_with(scenario.clone(), Options { trace: false, properties: false })?;
     advance(&mut world, at - 1);
-    world.try_node_named(LEADER, NodeState::Up).ok()
+    world.node_named(LEADER, NodeState::Up).ok()
 }
 
 /// Returns the initial state of a run that checks its properties but records no trace.
@@ -306,7 +305,7 @@ fn start(scenario: Scenario) -> Option<World> {
 }
 
 fn start_with(scenario: Scenario, options: Options) -> Option<World> {
-    let session = Session::try_with(scenario, Vec::new(), options).ok()?;
+    let session = Session::with(scenario, Vec::new(), options).ok()?;
     Some(session.world().clone())
 }
 

@@ -7,7 +7,6 @@ use consensus_engine::protocol::{Problem, ProtocolInfo};
 use consensus_views::setup::{Liveness, Needs, Promise, Safety};
 
 #[doc(hidden)]
-pub use super::released_words::*;
 
 pub const OPEN: &str = "Map of all protocols and networks";
 pub const PROTOCOL: &str = "Protocol";

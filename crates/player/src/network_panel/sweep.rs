@@ -78,7 +78,7 @@ impl Series {
     fn start_next_run(&self) -> World {
         // Checking is slow, and only a synchronous protocol relies on the delays for its safety.
         let options = Options { trace: false, properties: self.protocol.timing == TimingModel::Synchronous };
-        World::try_new(Arc::new(self.scenario(self.outcomes.len())), Arc::default(), options)
+        World::new(Arc::new(self.scenario(self.outcomes.len())), Arc::default(), options)
             .expect("the default settings are valid")
     }
 }

@@ -78,7 +78,7 @@ mod tests {
 
     #[test]
     fn requests_are_known_before_they_arrive() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         let mut ahead = Ahead::default();
         let (mut announced, mut arrived) = (Vec::new(), Vec::new());
         for shown in (0..2_000_000).step_by(1000) {
@@ -94,7 +94,7 @@ mod tests {
 
     #[test]
     fn a_change_of_the_run_is_noticed() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         let mut ahead = Ahead::default();
         ahead.follow(&session, session.world().now() + 500_000);

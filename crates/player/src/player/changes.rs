@@ -25,7 +25,7 @@ use std::rc::Rc;
 /// The undo history. A shared link does not store it, so the interventions of a linked run are undone one by one.
 #[derive(Clone, Default)]
 pub(super) struct ChangeLog {
-    /// The runs that [`Player::try_revise`] has replaced, the oldest first.
+    /// The runs that [`Player::revise`] has replaced, the oldest first.
     revisions: Vec<Revision>,
     /// The groups of interventions that one click or one drag has made.
     groups: Vec<Group>,
@@ -71,9 +71,9 @@ enum LastChange<'a> {
 }
 
 impl Player {
-    /// Opens a version of the current run with other Byzantine behaviour. Unlike [`Player::try_open`], this can be
+    /// Opens a version of the current run with other Byzantine behaviour. Unlike [`Player::open`], this can be
     /// undone.
-    pub fn try_revise(&mut self, recording: Recording) -> Result<(), SettingsError> {
+    pub fn revise(&mut self, recording: Recording) -> Result<(), SettingsError> {
         let description = match (
             self.session.scenario().setup().has_byzantine_nodes(),
             recording.scenario.setup().has_byzantine_nodes(),
@@ -82,7 +82,7 @@ impl Player {
             (true, false) => words::REMOVED_BYZANTINE,
             _ => words::CHANGED_AUDIENCES,
         };
-        self.revise_by(description, |player| player.try_open(recording))
+        self.revise_by(description, |player| player.open(recording))
     }
 
     /// Replaces the run by calling `open`, and records a revision. Opening clears the undo history, so it is restored.
@@ -156,7 +156,7 @@ impl Player {
         self.changes.groups.iter().rfind(|group| self.session.interventions().ends_with(&group.interventions))
     }
 
-    /// Returns whether the run is a [revised](Player::try_revise) one.
+    /// Returns whether the run is a [revised](Player::revise) one.
     pub fn is_revised(&self) -> bool {
         !self.changes.revisions.is_empty()
     }
@@ -169,7 +169,7 @@ impl Player {
             Some(LastChange::Revision(revision)) => {
                 let replaced = revision.replaced.clone();
                 let mut changes = self.changes.clone();
-                if self.try_open(replaced).is_ok() {
+                if self.open(replaced).is_ok() {
                     changes.revisions.pop();
                     self.changes = changes;
                 }
@@ -212,7 +212,7 @@ impl Player {
 
     /// Starts a run, and skips its uneventful beginning unless the scenario sets its own opening time.
     fn start_at_opening(&mut self, scenario: &Scenario) -> Result<(), StartError> {
-        self.try_start(scenario)?;
+        self.start(scenario)?;
         if *scenario == setup::opening() {
             self.run_to(OPENING_US);
         } else if scenario.opens_at_us.is_none() && !restart::is_authored(scenario) {
@@ -313,7 +313,7 @@ pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scen
 #[doc(hidden)]
 pub fn start_blank(player: &mut Player) -> Result<(), StartError> {
     let blank = setup::by_hand::blank(player.session.scenario());
-    player.revise_by(words::STARTED_BLANK, |player| player.try_start(&blank))?;
+    player.revise_by(words::STARTED_BLANK, |player| player.start(&blank))?;
     player.pause();
     player.rest();
     Ok(())
@@ -324,9 +324,9 @@ pub fn start_blank(player: &mut Player) -> Result<(), StartError> {
 pub fn start_edited(player: &mut Player, next: &Scenario) -> Result<(), StartError> {
     player.finish_replay();
     if next.network != player.session.scenario().network {
-        return player.try_start(next);
+        return player.start(next);
     }
-    start_saving_faults(player, next, Player::try_start)
+    start_saving_faults(player, next, Player::start)
 }
 
 fn start_saving_faults(
@@ -405,7 +405,7 @@ pub fn take_back_crash(player: &mut Player, event: u32) -> Result<bool, Settings
     // The author's texts describe the run with the crash.
     scenario.title.clear();
     scenario.watch.clear();
-    player.revise_by(words::REMOVED_CRASH, |player| player.try_open(recording))?;
+    player.revise_by(words::REMOVED_CRASH, |player| player.open(recording))?;
     Ok(true)
 }
 
@@ -424,7 +424,7 @@ pub fn replay_faults(player: &mut Player) -> Result<(), StartError> {
     let Some(replay) = player.changes.replay.clone() else { return Ok(()) };
     let binding = replay.bound();
     let scenario = binding.as_ref().map_or(&replay.scenario, Binding::scenario);
-    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(scenario))?;
+    player.revise_by(words::REPLAYED_FAULTS, |player| player.start(scenario))?;
     if let Some(revision) = player.changes.revisions.last_mut() {
         revision.faults = Some(Rc::new(replay.schedule()));
         revision.omissions = replay.omissions;

@@ -14,7 +14,7 @@ impl Player {
 
     /// Restores a saved state of the current run, including the visitor's interventions. The current lesson or
     /// challenge continues, and conditions that are met during the replay count.
-    pub fn try_return_to(&mut self, recording: Recording) -> Result<(), SettingsError> {
+    pub fn return_to(&mut self, recording: Recording) -> Result<(), SettingsError> {
         let current_event = u64::from(self.session.world().events());
         let target_event = recording.cursor.unwrap_or(u64::MAX);
         let left_at = recording.left_at_us;
@@ -24,7 +24,7 @@ impl Player {
         let watch = take(&mut self.watch);
         let slide = take(&mut self.slide);
         let opened =
-            self.try_open(Recording { cursor: Some(current_event.min(target_event)), left_at_us: None, ..recording });
+            self.open(Recording { cursor: Some(current_event.min(target_event)), left_at_us: None, ..recording });
         self.task = task;
         self.watch = watch;
         self.slide = slide;

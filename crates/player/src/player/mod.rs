@@ -286,17 +286,17 @@ impl Player {
     }
 
     /// Starts a run, and goes to its scenario's opening time. On an error, the current run is kept.
-    pub fn try_start(&mut self, scenario: &Scenario) -> Result<(), StartError> {
-        let mut session = Session::try_new(scenario.try_checked()?)?;
+    pub fn start(&mut self, scenario: &Scenario) -> Result<(), StartError> {
+        let mut session = Session::try_new(scenario.checked()?)?;
         moment::open(&mut session);
         self.replace(session);
         Ok(())
     }
 
     /// Opens the run of a recording at its cursor, and pauses. On an error, the current run is kept.
-    pub fn try_open(&mut self, recording: Recording) -> Result<(), SettingsError> {
+    pub fn open(&mut self, recording: Recording) -> Result<(), SettingsError> {
         let left_at = recording.left_at_us;
-        let session = Session::try_open(recording)?;
+        let session = Session::open(recording)?;
         self.replace(session);
         if let Some(left_at) = left_at {
             self.shown = left_at.max(self.session.world().now()) as f64;
@@ -339,7 +339,7 @@ impl Player {
 
     /// Skips ahead until only a manual action can continue the run, and shows the pending messages at their receivers.
     pub fn rest(&mut self) {
-        self.end_narration().rest();
+        self.end_narration().run_pending_events();
         self.watch.poll(&self.session);
         let world = self.session.world();
         let arrived = world.in_flight().map(|(_, flight)| flight.arrives_at).max().unwrap_or(0);
@@ -480,7 +480,7 @@ impl Player {
     }
 
     /// Returns the link to this run at this moment. It can be [too long to share](bounds::LINK_BYTES).
-    pub fn try_link(&self) -> Result<String, RecordingError> {
+    pub fn link(&self) -> Result<String, RecordingError> {
         let recording = self.session.recording();
         let shown = self.shown();
         // Without a time, a link opens at its last event, or at the scenario's opening time if that is later.

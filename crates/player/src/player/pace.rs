@@ -127,7 +127,7 @@ mod tests {
 
     #[test]
     fn idle_periods_pass_faster_and_the_introduction_more_slowly() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         let mut pace = Pace::default();
         let start = session.world().now() as f64;
@@ -152,7 +152,7 @@ mod tests {
     fn there_is_time_to_read_what_a_scenario_is_about() {
         let mut hasty = Vec::new();
         for shipped in library::all() {
-            let mut session = Session::new(shipped.scenario().unwrap()).unwrap();
+            let mut session = Session::try_new(shipped.try_scenario().unwrap()).unwrap();
             moment::open(&mut session);
             let scenario = session.scenario().clone();
             let speed = match scenario.network.scheduler {

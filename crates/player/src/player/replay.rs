@@ -76,7 +76,7 @@ impl Player {
         let shown = self.shown().max(self.session.world().now());
         let mut replay = FaultReplay::until(&faults(self), shown, MIN_REMAINING_US);
         change(&mut replay.scenario, self.original_scenario());
-        replay.scenario = replay.scenario.try_checked()?;
+        replay.scenario = replay.scenario.checked()?;
         let mut session = Session::try_new(replay.scenario.clone())?;
         session.start_nodes();
         let binding = replay.binding();

@@ -74,7 +74,7 @@ impl Player {
     pub fn load_slide_narration(&mut self, slide: &Slide) {
         let (Run::Link(text), Some(narration)) = (&slide.run, &slide.narration) else { return };
         self.slide.narrated =
-            link::try_decode(text).ok().map(|(recording, _)| (narration.clone(), recording.interventions));
+            link::decode(text).ok().map(|(recording, _)| (narration.clone(), recording.interventions));
     }
 
     /// Returns the narration of the slide, unless its run has been changed.
@@ -145,14 +145,14 @@ mod tests {
 
     fn slide(scenario: &Scenario) -> Player {
         let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-        let mut player = Player::new(Session::new(scenario.clone()).unwrap(), options, || 0.0);
+        let mut player = Player::new(Session::try_new(scenario.clone()).unwrap(), options, || 0.0);
         player.start(scenario).unwrap();
         player.begin_slide();
         player
     }
 
     fn shipped(stem: &str) -> Player {
-        slide(&library::find(stem).unwrap().scenario().unwrap())
+        slide(&library::find(stem).unwrap().try_scenario().unwrap())
     }
 
     /// Returns the current event, and those at which `click` stops.
@@ -165,7 +165,7 @@ mod tests {
     #[test]
     fn what_to_watch_is_said_at_the_beginning_of_a_slide_only() {
         for stem in ["raft-first-run", "raft-figure-8"] {
-            let scenario = library::find(stem).unwrap().scenario().unwrap();
+            let scenario = library::find(stem).unwrap().try_scenario().unwrap();
             let watch = moment::first_sentence(&scenario.watch).0;
             let mut player = slide(&scenario);
             assert_eq!(player.view().headline.lead.0, watch, "{stem}");
@@ -181,7 +181,7 @@ mod tests {
     #[test]
     fn a_clicker_meets_the_same_stops_on_its_way_back() {
         for shipped in library::all().chain(library::BUGS) {
-            let mut player = slide(&shipped.scenario().unwrap());
+            let mut player = slide(&shipped.try_scenario().unwrap());
             let (stem, stops) = (shipped.stem, walk(&mut player, Player::next_stop));
             assert!(stops.len() > 1, "{stem}");
             let mut back = walk(&mut player, Player::previous_stop);

@@ -91,7 +91,7 @@ impl Player {
     /// Selects the lowest speed at which `condition` holds within a few seconds, for the current run only.
     pub fn set_pace(&mut self, condition: &Condition) {
         let now = self.session.world().now();
-        let Ok(mut ahead) = Session::try_open(self.session.recording()) else { return };
+        let Ok(mut ahead) = Session::open(self.session.recording()) else { return };
         ahead.run_until(condition.clone());
         let seconds = (ahead.world().now() - now) as f64 / 1e6;
         let index = SPEEDS

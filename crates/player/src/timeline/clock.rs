@@ -113,7 +113,7 @@ mod tests {
 
     #[test]
     fn a_branch_belongs_to_the_branch_that_existed_at_its_beginning() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         for (event, node) in [(100, 0), (80, 1), (120, 2), (90, 3), (50, 4)] {
             session.seek(event);
             assert!(session.perform(Verb::Pause { node: NodeId(node) }));

@@ -53,9 +53,6 @@ pub struct Disruption {
     pub kind: StretchKind,
 }
 
-/// The former name of [`Disruption`].
-pub use Disruption as Stretch;
-
 /// Why the network can prevent progress in an interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StretchKind {
@@ -88,9 +85,6 @@ pub struct ProgressChart {
     /// Determines whether the curve counts commits, deliveries or decisions.
     pub problem: Problem,
 }
-
-/// The former name of [`ProgressChart`].
-pub use ProgressChart as Story;
 
 /// The points of the curve so far, cached between frames.
 #[derive(Default)]
@@ -259,9 +253,9 @@ mod tests {
     fn commands_that_were_confirmed_twice_count_once() {
         let replicated = |scenario: &Scenario| scenario.protocol.problem == Problem::Replication;
         let mut repeats = 0;
-        for scenario in library::all().filter_map(|shipped| shipped.scenario().ok()).filter(replicated) {
+        for scenario in library::all().filter_map(|shipped| shipped.try_scenario().ok()).filter(replicated) {
             let title = scenario.title.clone();
-            let mut session = Session::new(scenario).unwrap();
+            let mut session = Session::try_new(scenario).unwrap();
             session.run();
             let count = story(&session, session.world().now(), &mut StoryCache::default()).count;
             let world = session.world();
@@ -276,7 +270,7 @@ mod tests {
 
     #[test]
     fn the_curve_counts_what_the_state_machines_have_applied() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         let mut cache = StoryCache::default();
         for until in [300_000, 700_000, 1_500_000, 4_000_000] {
             session.play(until, 100_000);
@@ -290,7 +284,7 @@ mod tests {
 
     #[test]
     fn another_branch_has_another_story() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         let mut cache = StoryCache::default();
         session.play(1_500_000, 100_000);
         let before = story(&session, 1_500_000, &mut cache);
@@ -305,7 +299,7 @@ mod tests {
     /// A restarted node has forgotten its deliveries, including which of them were no-ops.
     #[test]
     fn a_restart_does_not_change_the_count() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         let mut cache = StoryCache::default();
         let leader = NodeId(2);
         session.play(1_500_000, 100_000);
@@ -317,7 +311,7 @@ mod tests {
 
     #[test]
     fn gst_is_the_end_of_the_last_unstable_interval() {
-        let mut session = Session::new(setup::with_model(&setup::opening(), Model::PartiallySynchronous)).unwrap();
+        let mut session = Session::try_new(setup::with_model(&setup::opening(), Model::PartiallySynchronous)).unwrap();
         let seen = |session: &mut Session, at| {
             session.advance(at);
             let story = story(session, at, &mut StoryCache::default());
@@ -333,7 +327,8 @@ mod tests {
 
     #[test]
     fn a_stall_begins_with_the_last_progress() {
-        let mut session = Session::new(library::shipped("raft-no-quorum").unwrap().scenario().unwrap()).unwrap();
+        let mut session =
+            Session::try_new(library::shipped("raft-no-quorum").unwrap().try_scenario().unwrap()).unwrap();
         session.run();
         let story = story(&session, session.world().now(), &mut StoryCache::default());
         assert!(story.still_since.is_some_and(|since| since < story.now));

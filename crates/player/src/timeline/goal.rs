@@ -94,7 +94,7 @@ mod tests {
 
     #[test]
     fn a_run_reaches_each_goal() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         assert!(until(&mut session, Goal::Leader));
         assert!(
             session.world().leaderships().last().is_some_and(|leadership| leadership.from == session.world().now())
@@ -103,11 +103,13 @@ mod tests {
         assert!(until(&mut session, Goal::Delivered(10)));
         assert_eq!(session.world().max_delivered_index(), before + 10);
 
-        let mut stalled = Session::new(library::shipped("raft-no-quorum").unwrap().scenario().unwrap()).unwrap();
+        let mut stalled =
+            Session::try_new(library::shipped("raft-no-quorum").unwrap().try_scenario().unwrap()).unwrap();
         assert!(until(&mut stalled, Goal::Stalled));
         assert!(!until(&mut stalled, Goal::Violated), "the run ends before");
 
-        let mut broken = Session::new(library::bug("raft", "vote-ignores-log").unwrap().scenario().unwrap()).unwrap();
+        let mut broken =
+            Session::try_new(library::bug("raft", "vote-ignores-log").unwrap().try_scenario().unwrap()).unwrap();
         assert!(until(&mut broken, Goal::Violated));
         assert!(Goal::Violated.holds(&broken));
     }
@@ -115,8 +117,8 @@ mod tests {
     #[test]
     fn every_broken_variant_violates_a_property_or_stalls() {
         for bug in library::BUGS {
-            let scenario = bug.scenario().unwrap();
-            let mut session = Session::new(scenario.clone()).unwrap();
+            let scenario = bug.try_scenario().unwrap();
+            let mut session = Session::try_new(scenario.clone()).unwrap();
             for _ in 0..scenario.nodes {
                 session.step();
             }
@@ -125,7 +127,7 @@ mod tests {
             };
             assert!(session.properties().iter().all(holds), "{}: nothing is violated at the start", bug.stem);
             // A liveness property without a bound is never violated: the run stalls.
-            let stuck = || until(&mut Session::new(scenario).unwrap(), Goal::Stalled);
+            let stuck = || until(&mut Session::try_new(scenario).unwrap(), Goal::Stalled);
             assert!(until(&mut session, Goal::Violated) || stuck(), "{}", bug.stem);
         }
     }

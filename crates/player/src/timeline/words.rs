@@ -17,8 +17,6 @@ pub const QUIET: &str = "fast-forward";
 pub const CLOSER: &str = "More views";
 #[doc(hidden)]
 pub const DIAGRAM: &str = "Diagram";
-/// An alias of `DIAGRAM`, kept for backward compatibility.
-pub const HISTORY: &str = DIAGRAM;
 pub const CLIENTS: &str = "Clients";
 pub const PROPERTIES: &str = "Guarantees";
 pub const EVENTS: &str = "Events";

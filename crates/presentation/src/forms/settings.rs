@@ -41,7 +41,7 @@ impl Conflict {
         {
             return at(words::LATE_MIN, at_most(lateness.max_us, words::LATE_MAX));
         }
-        match scenario.try_checked().err()? {
+        match scenario.checked().err()? {
             ScenarioError::DuplicationOnOrderedLinks => {
                 at(words::DUPLICATION, format!("Enter 0, or set “{}” to “{}”.", words::LINKS, words::ANY_ORDER))
             }

@@ -36,7 +36,7 @@ pub enum WitnessError {
 
 /// Returns `recording` with its cursor moved to the time `at_us`.
 pub fn opened_at(recording: Recording, at_us: u64) -> Result<Recording, SettingsError> {
-    let mut session = Session::try_open(Recording { cursor: None, ..recording })?;
+    let mut session = Session::open(Recording { cursor: None, ..recording })?;
     session.seek_time(at_us);
     let mut recording = session.recording();
     // The simulated clock stops at the last event, so a time between two events is stored separately.

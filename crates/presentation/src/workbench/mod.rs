@@ -13,9 +13,6 @@ use consensus_workbench::unmet_goal;
 
 pub use consensus_views::state::origin::{is_correct_built_in as is_proven, is_javascript, may_be_leaderless};
 
-/// The former name of [`is_javascript`].
-pub use is_javascript as is_script;
-
 /// Describes the guarantee or rule that a run has violated, or the progress or goal that it has missed. Returns `None`
 /// if nothing went wrong.
 pub fn violation(world: &World) -> Option<String> {

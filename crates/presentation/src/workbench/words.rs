@@ -44,8 +44,3 @@ pub fn violation(name: &str, why: &str) -> String {
 pub fn not_loaded(cause: &str) -> String {
     format!("The workbench cannot start. {cause} Reload the page to try again.")
 }
-
-/// An earlier name of [`highlight_label`].
-pub fn lit(step: Option<u32>, node: NodeId) -> String {
-    highlight_label(step, node)
-}

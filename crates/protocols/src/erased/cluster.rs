@@ -199,7 +199,7 @@ pub struct Nodes<P: Inspect> {
 
 /// Creates a cluster of `setup.nodes` nodes, none of them started. Fails with the protocol's error message if a setting
 /// is invalid.
-pub fn try_build<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError> {
+pub fn build<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError> {
     assert!((1..=MAX_NODES).contains(&setup.nodes), "1 to {MAX_NODES} nodes");
     let config = P::configure(setup).map_err(|message| SettingsError::Configure { message })?;
     let members = vec![Member { state: None, disk: P::Stable::default(), writes: VecDeque::new() }; setup.nodes];
@@ -477,9 +477,4 @@ impl<P: Inspect> Cluster for Nodes<P> {
     fn any(&self) -> &dyn std::any::Any {
         self
     }
-}
-
-/// Like [`try_build`], but returns the error as text.
-pub fn build<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> {
-    try_build::<P>(setup).map_err(|error| error.to_string())
 }

@@ -162,12 +162,12 @@ struct Handlers<P: Protocol> {
 }
 
 /// Creates the handlers of `P`. Fails with the protocol's error message if a setting is invalid.
-pub fn try_build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
+pub fn build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
     let config = P::configure(setup).map_err(|message| SettingsError::Configure { message })?;
     Ok(Box::new(Handlers::<P> {
         symmetry: P::symmetry(&config),
         config,
-        liars: liars::ByzantineConfig::try_read(setup)?.nodes,
+        liars: liars::ByzantineConfig::read(setup)?.nodes,
         checks_invariants: setup.variant == "correct",
         states: Table::default(),
         disks: Table::default(),
@@ -348,9 +348,4 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
         adopted.messages = slots.iter().map(|slot| self.messages.put(nodes.message(*slot).clone())).collect();
         Some(adopted)
     }
-}
-
-/// Like [`try_build`], but returns the error as text.
-pub fn build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
-    try_build::<P>(setup).map_err(|error| error.to_string())
 }

@@ -50,7 +50,7 @@ struct Compiled {
 /// Checks the settings of `P`, and then those of the Byzantine nodes.
 fn check_settings<P: Protocol>(setup: &Setup<'_>) -> Result<(), SettingsError> {
     P::configure(setup).map_err(|message| SettingsError::Configure { message })?;
-    ByzantineConfig::try_read(setup)?;
+    ByzantineConfig::read(setup)?;
     Ok(())
 }
 
@@ -58,17 +58,17 @@ fn check_settings<P: Protocol>(setup: &Setup<'_>) -> Result<(), SettingsError> {
 /// compiled twice.
 fn cluster_of<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError> {
     if const { P::INFO.allows_byzantine_nodes() } && setup.has_byzantine_nodes() {
-        return cluster::try_build::<Twins<P>>(setup);
+        return cluster::build::<Twins<P>>(setup);
     }
-    cluster::try_build::<P>(setup)
+    cluster::build::<P>(setup)
 }
 
 /// Creates the handlers of `P`.
 fn handlers_of<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
     if const { P::INFO.allows_byzantine_nodes() } && setup.has_byzantine_nodes() {
-        return handlers::try_build::<Twins<P>>(&Setup { given: &liars::at_once(setup.given), ..*setup });
+        return handlers::build::<Twins<P>>(&Setup { given: &liars::at_once(setup.given), ..*setup });
     }
-    handlers::try_build::<P>(setup)
+    handlers::build::<P>(setup)
 }
 
 impl AnyProtocol {
@@ -168,7 +168,7 @@ impl AnyProtocol {
     }
 
     /// Checks the settings. Fails with the protocol's error message if a setting is invalid.
-    pub fn try_configure(&self, setup: &Setup<'_>) -> Result<(), SettingsError> {
+    pub fn configure(&self, setup: &Setup<'_>) -> Result<(), SettingsError> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.configure)(setup),
             Implementation::Program(_) => Ok(()),
@@ -177,7 +177,7 @@ impl AnyProtocol {
 
     /// Returns a cluster for a simulated run, none of its nodes started. Fails with the protocol's error message if a
     /// setting is invalid.
-    pub fn try_cluster(&self, setup: &Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError> {
+    pub fn cluster(&self, setup: &Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.cluster)(setup),
             Implementation::Program(program) => Ok(program.cluster(setup.nodes)),
@@ -185,7 +185,7 @@ impl AnyProtocol {
     }
 
     /// Returns the handlers for the checker. Fails with the protocol's error message if a setting is invalid.
-    pub fn try_handlers(&self, setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
+    pub fn handlers(&self, setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.handlers)(setup),
             Implementation::Program(program) => Ok(program.handlers(setup.nodes)),

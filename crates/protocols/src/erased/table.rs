@@ -111,12 +111,6 @@ impl<T> Table<T> {
         self.fingerprints[id as usize]
     }
 
-    /// The former name of [`Self::fingerprint`].
-    #[inline]
-    pub fn print(&self, id: u32) -> u64 {
-        self.fingerprint(id)
-    }
-
     /// Returns the number of items.
     pub fn count(&self) -> usize {
         self.items.len()

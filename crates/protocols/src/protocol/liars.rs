@@ -36,9 +36,6 @@ pub fn is_byzantine_setting(name: &str) -> bool {
     [LIARS, FIRST_LIAR, SECOND_FACE, LIE_FROM_MS].iter().any(|setting| setting.name == name)
 }
 
-/// The former name of [`is_byzantine_setting`].
-pub use is_byzantine_setting as is_about_liars;
-
 /// Returns `given` without [`LIE_FROM_MS`], so that equivocation starts immediately. The checker needs this because it
 /// has no clock.
 #[doc(hidden)]
@@ -60,7 +57,7 @@ pub struct ByzantineConfig {
 
 impl ByzantineConfig {
     /// Reads the settings. A protocol that does not declare them has no Byzantine nodes.
-    pub fn try_read(setup: &Setup<'_>) -> Result<ByzantineConfig, SettingsError> {
+    pub fn read(setup: &Setup<'_>) -> Result<ByzantineConfig, SettingsError> {
         if !setup.has_byzantine_nodes() {
             return Ok(ByzantineConfig::default());
         }
@@ -104,9 +101,6 @@ pub fn twin_for(command: Command) -> u8 {
     u8::from(command.client.0 % 2 == 1)
 }
 
-/// The former name of [`twin_for`].
-pub use twin_for as face_for;
-
 impl Setup<'_> {
     /// Returns whether any node is Byzantine at some point in the run.
     pub fn has_byzantine_nodes(&self) -> bool {
@@ -146,6 +140,3 @@ impl ProtocolInfo {
         ProtocolModel::implied_by(self).faults == FaultModel::Byzantine
     }
 }
-
-/// The former name of [`ByzantineConfig`].
-pub use ByzantineConfig as Liars;

@@ -175,7 +175,7 @@ impl<P: Protocol> Protocol for Twins<P> {
 
     fn configure(setup: &Setup<'_>) -> Result<Self::Config, String> {
         let inner = P::configure(setup)?;
-        let liars = ByzantineConfig::try_read(setup).map_err(|error| error.to_string())?;
+        let liars = ByzantineConfig::read(setup).map_err(|error| error.to_string())?;
         let is_tolerated =
             P::MODEL.faults == FaultModel::Byzantine && liars.nodes.len() <= liars::tolerable(setup.nodes);
         Ok(Config { inner, liars, is_tolerated })
@@ -336,6 +336,3 @@ impl<P: Reductions> Reductions for Twins<P> {
         self.second.is_none() && !self.is_byzantine && self.first.is_obsolete(&config.inner, from, &message.message)
     }
 }
-
-/// The former name of [`Twins`].
-pub use Twins as TwoFaced;

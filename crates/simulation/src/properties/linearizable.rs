@@ -1,7 +1,7 @@
 //! Checks whether a complete client history, from a simulated run or from another system, is linearizable.
 //!
 //! A history is linearizable if each operation appears to take effect at one instant between its invocation and its
-//! response (Herlihy and Wing, *Linearizability: A Correctness Condition for Concurrent Objects*, 1990). [`try_parse`]
+//! response (Herlihy and Wing, *Linearizability: A Correctness Condition for Concurrent Objects*, 1990). [`parse`]
 //! reads a history file, and [`check`] returns the [`Verdict`]. A [`Judge`] runs the same check incrementally. Since
 //! linearizability is a local property (their theorem 1), each register is checked separately and the linearizations
 //! are merged. The search is in `search.rs`.
@@ -40,7 +40,7 @@ pub use history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, MAX
 pub use judge::{Judge, Progress};
 pub use options::{Options, Order};
 pub use process::Process;
-pub use read::{entries, parse, parse_with, try_entries, try_parse, try_parse_with};
+pub use read::{entries, parse, parse_with};
 pub use record::{Effect, Record};
 
 use serde::Serialize;

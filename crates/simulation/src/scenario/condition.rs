@@ -136,8 +136,8 @@ pub const STATUSES: &[&str] = &["holds", "violated", "pending", "stalled", "not 
 
 impl Condition {
     /// Reads a condition on a run with `nodes` nodes. The error is one sentence.
-    pub fn try_from_json(text: &str, nodes: u8) -> Result<Condition, ScenarioError> {
-        let json = super::json::try_parse(text.as_bytes())?;
+    pub fn from_json(text: &str, nodes: u8) -> Result<Condition, ScenarioError> {
+        let json = super::json::parse(text.as_bytes())?;
         Ok(read(&json, &Path::Root("the condition"), nodes)?)
     }
 

@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 use std::fmt::Display;
 
 /// Returns the elements of `json`, or an error if it is not an array.
-pub fn try_array<'a>(json: &'a Value, path: &Path<'_>, expected: impl Display) -> Result<&'a [Value], FieldError> {
+pub fn array<'a>(json: &'a Value, path: &Path<'_>, expected: impl Display) -> Result<&'a [Value], FieldError> {
     match json {
         Value::Array(items) => Ok(items),
         other => Err(FieldError::unexpected(path, expected, other)),
@@ -25,7 +25,7 @@ pub struct Object<'a> {
 
 impl<'a> Object<'a> {
     /// Wraps `json` without checking its fields. Fails if it is not an object.
-    pub fn try_raw(json: &'a Value, path: &'a Path<'a>) -> Result<Self, FieldError> {
+    pub fn raw(json: &'a Value, path: &'a Path<'a>) -> Result<Self, FieldError> {
         match json {
             Value::Object(fields) => Ok(Object { path, fields }),
             other => Err(FieldError::unexpected(path, "an object", other)),
@@ -33,19 +33,14 @@ impl<'a> Object<'a> {
     }
 
     /// Wraps `json` and rejects any field that is not in `known`. The error message calls the object `object_name`.
-    pub fn try_open(
-        json: &'a Value,
-        path: &'a Path<'a>,
-        object_name: &str,
-        known: &[&str],
-    ) -> Result<Self, FieldError> {
-        let object = Object::try_raw(json, path)?;
-        object.try_check(object_name, known)?;
+    pub fn open(json: &'a Value, path: &'a Path<'a>, object_name: &str, known: &[&str]) -> Result<Self, FieldError> {
+        let object = Object::raw(json, path)?;
+        object.check(object_name, known)?;
         Ok(object)
     }
 
     /// Rejects the first field that is not in `known`. The error message calls the object `object_name`.
-    pub fn try_check(&self, object_name: &str, known: &[&str]) -> Result<(), FieldError> {
+    pub fn check(&self, object_name: &str, known: &[&str]) -> Result<(), FieldError> {
         let Some(name) = self.unknown_field(known) else { return Ok(()) };
         let known = known.iter().copied().map(str::to_owned).collect();
         Err(self.field_error(name, FieldProblem::Unknown { object: object_name.to_owned(), known }))
@@ -62,7 +57,7 @@ impl<'a> Object<'a> {
     }
 
     /// Reads an optional field. If `read` returns `None`, the value is invalid, and the error says what was `expected`.
-    pub fn try_optional<T>(
+    pub fn optional<T>(
         &self,
         name: &str,
         expected: impl Display,
@@ -72,29 +67,29 @@ impl<'a> Object<'a> {
         read(json).map(Some).ok_or_else(|| FieldError::unexpected(&Path::Field(self.path, name), expected, json))
     }
 
-    /// Reads a field like [`Object::try_optional`], but fails if it is missing.
-    pub fn try_required<T>(
+    /// Reads a field like [`Object::optional`], but fails if it is missing.
+    pub fn required<T>(
         &self,
         name: &str,
         expected: impl Display,
         read: impl FnOnce(&'a Value) -> Option<T>,
     ) -> Result<T, FieldError> {
-        self.try_optional(name, &expected, read)?.ok_or_else(|| self.missing(name, &expected))
+        self.optional(name, &expected, read)?.ok_or_else(|| self.missing(name, &expected))
     }
 
     /// Reads an optional integer within `min..=max`. `what` describes it in the error message.
-    pub fn try_integer(&self, name: &str, what: &str, min: u64, max: u64) -> Result<Option<u64>, FieldError> {
-        self.try_optional(name, format_args!("{what} from {min} to {max}"), |json| unsigned(json, min, max))
+    pub fn integer(&self, name: &str, what: &str, min: u64, max: u64) -> Result<Option<u64>, FieldError> {
+        self.optional(name, format_args!("{what} from {min} to {max}"), |json| unsigned(json, min, max))
     }
 
     /// Reads an optional field that must be one of `keywords`, and returns the value paired with that keyword.
-    pub fn try_word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<Option<T>, FieldError> {
-        self.try_optional(name, one_of(keywords), |json| pick(json, keywords))
+    pub fn word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<Option<T>, FieldError> {
+        self.optional(name, one_of(keywords), |json| pick(json, keywords))
     }
 
-    /// Reads a keyword like [`Object::try_word`], but fails if the field is missing.
-    pub fn try_required_word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<T, FieldError> {
-        self.try_required(name, one_of(keywords), |json| pick(json, keywords))
+    /// Reads a keyword like [`Object::word`], but fails if the field is missing.
+    pub fn required_word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<T, FieldError> {
+        self.required(name, one_of(keywords), |json| pick(json, keywords))
     }
 
     /// Returns the path of the field `name`.
@@ -155,7 +150,7 @@ pub(super) fn keyword_for<T: Copy + PartialEq>(keywords: &[(&'static str, T)], v
 pub(super) fn probability(object: &Object<'_>, name: &str) -> Result<u32, FieldError> {
     let Some(json) = object.get(name) else { return Ok(0) };
     let read_fraction = |json: &Value| json.as_f64().filter(|number| (0.0..=1.0).contains(number));
-    let number = object.try_required(name, "a number from 0 to 1", read_fraction)?;
+    let number = object.required(name, "a number from 0 to 1", read_fraction)?;
     let ppm = (number * f64::from(bounds::MILLION)).round() as u32;
     if as_probability(ppm) == number {
         Ok(ppm)
@@ -167,14 +162,4 @@ pub(super) fn probability(object: &Object<'_>, name: &str) -> Result<u32, FieldE
 /// Converts parts per million to a probability from 0 to 1, as files store it.
 pub(super) fn as_probability(ppm: u32) -> f64 {
     f64::from(ppm) / f64::from(bounds::MILLION)
-}
-
-/// Like [`FieldError::unexpected`], but returns the error as text.
-pub fn unexpected(path: &Path<'_>, expected: impl Display, value: &Value) -> String {
-    FieldError::unexpected(path, expected, value).to_string()
-}
-
-/// Like [`try_array`], but returns the error as text.
-pub fn array<'a>(json: &'a Value, path: &Path<'_>, expected: impl Display) -> Result<&'a [Value], String> {
-    try_array(json, path, expected).map_err(|error| error.to_string())
 }

@@ -44,8 +44,8 @@ impl Display for Path<'_> {
 }
 
 /// Parses JSON in any text encoding that [`input`] supports. The error message locates the mistake.
-pub fn try_parse(text: &[u8]) -> Result<Value, JsonError> {
-    let text = input::try_text(text)?;
+pub fn parse(text: &[u8]) -> Result<Value, JsonError> {
+    let text = input::text(text)?;
     let mut deserializer = serde_json::Deserializer::from_str(&text);
     let value = StrictValue(&Path::Root("the text")).deserialize(&mut deserializer);
     value.and_then(|value| deserializer.end().map(|()| value)).map_err(|error| json_mistakes::explain(&text, &error))
@@ -195,9 +195,4 @@ impl Formatter for OneLine {
     fn begin_object_value<W: ?Sized + Write>(&mut self, writer: &mut W) -> io::Result<()> {
         writer.write_all(b": ")
     }
-}
-
-/// Like [`try_parse`], but returns the error as text.
-pub fn parse(text: &[u8]) -> Result<Value, String> {
-    try_parse(text).map_err(|error| error.to_string())
 }

@@ -107,13 +107,13 @@ pub fn in_file(text: &str) -> bool {
 
 impl Recording {
     /// Reads a file that contains either a scenario or a link.
-    pub fn try_from_file(bytes: &[u8]) -> Result<(Recording, Option<Notice>), RecordingError> {
-        input::try_check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
-        let text = input::try_text(bytes)?;
+    pub fn from_file(bytes: &[u8]) -> Result<(Recording, Option<Notice>), RecordingError> {
+        input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
+        let text = input::text(bytes)?;
         if !in_file(&text) {
             return Ok((Recording::new(Scenario::try_from_json(bytes)?), None));
         }
-        try_decode(&text)
+        decode(&text)
     }
 }
 
@@ -138,7 +138,7 @@ pub(super) fn decode_json(link: &str) -> Result<Value, RecordingError> {
 }
 
 /// Decodes a link, or the first intact link in a URL or other text.
-pub fn try_decode(link: &str) -> Result<(Recording, Option<Notice>), RecordingError> {
+pub fn decode(link: &str) -> Result<(Recording, Option<Notice>), RecordingError> {
     let json = decode_json(link)?;
     let add_engine_hint = |error| match json["engine"].as_u64() {
         Some(other) if other != u64::from(ENGINE) => {
@@ -170,15 +170,5 @@ fn inflate(bytes: &[u8]) -> Result<Value, RecordingError> {
         TINFLStatus::HasMoreOutput => RecordingError::ContentTooLarge { max_bytes: bounds::RECORDING_BYTES },
         _ => RecordingError::NoRecording,
     })?;
-    Ok(json::try_parse(&text)?)
-}
-
-/// Like [`try_encode`], but returns the error as text.
-pub fn encode(recording: &Recording) -> Result<String, String> {
-    try_encode(recording).map_err(|error| error.to_string())
-}
-
-/// Like [`try_decode`], but returns the error as text.
-pub fn decode(link: &str) -> Result<(Recording, Option<Notice>), String> {
-    try_decode(link).map_err(|error| error.to_string())
+    Ok(json::parse(&text)?)
 }

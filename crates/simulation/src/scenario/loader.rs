@@ -53,8 +53,7 @@ pub(super) fn has_program(scenario: &Object<'_>) -> bool {
 
 /// Reads the source of a program.
 pub(super) fn source(scenario: &Object<'_>) -> Result<Source, FieldError> {
-    scenario
-        .try_optional("interface", "1, the version of the interface", |json| unsigned(json, INTERFACE, INTERFACE))?;
-    let code = scenario.try_required("code", "the program as a string", Value::as_str)?;
+    scenario.optional("interface", "1, the version of the interface", |json| unsigned(json, INTERFACE, INTERFACE))?;
+    let code = scenario.required("code", "the program as a string", Value::as_str)?;
     Ok(Source::new(code.to_owned(), scenario.get("contract").cloned()))
 }

@@ -63,19 +63,19 @@ impl Scenario {
     /// Reads a scenario file. The error is one sentence that begins with the field's path.
     pub fn try_from_json(text: impl AsRef<[u8]>) -> Result<Scenario, ScenarioError> {
         let text = text.as_ref();
-        crate::input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
-        scenario(&json::try_parse(text)?)
+        crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
+        scenario(&json::parse(text)?)
     }
 }
 
 impl Action {
     /// Reads an intervention in a run of `scenario`, such as `{"do": "crash", "node": 0}`. `manual` says whether
     /// messages wait for a manual delivery at this point of the run. The error is one sentence.
-    pub fn try_from_json(text: &str, scenario: &Scenario, manual: bool) -> Result<Action, ScenarioError> {
+    pub fn from_json(text: &str, scenario: &Scenario, manual: bool) -> Result<Action, ScenarioError> {
         let names = Names::of(scenario.protocol);
         let context =
             script::Context { nodes: scenario.nodes, names: &names, values: scenario.protocol.values, manual };
-        script::action(&json::try_parse(text.as_bytes())?, &Path::Root("the intervention"), &context)
+        script::action(&json::parse(text.as_bytes())?, &Path::Root("the intervention"), &context)
     }
 }
 
@@ -83,10 +83,9 @@ impl Action {
 pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, ScenarioError> {
     let root = Path::Root("the recording");
     let object =
-        Object::try_open(json, &root, "a recording", &["engine", "scenario", "interventions", "cursor", "left_at_us"])?;
-    let engine =
-        object.try_required("engine", "the version of the engine", |json| unsigned(json, 0, u32::MAX.into()))?;
-    let scenario = scenario_of(object.try_required("scenario", "a scenario", Some)?, lookup)?;
+        Object::open(json, &root, "a recording", &["engine", "scenario", "interventions", "cursor", "left_at_us"])?;
+    let engine = object.required("engine", "the version of the engine", |json| unsigned(json, 0, u32::MAX.into()))?;
+    let scenario = scenario_of(object.required("scenario", "a scenario", Some)?, lookup)?;
     let names = Names::of(scenario.protocol);
     let manual = scenario.network.scheduler != Scheduler::Random;
     let context = script::Context { nodes: scenario.nodes, names: &names, values: scenario.protocol.values, manual };
@@ -94,8 +93,8 @@ pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, S
         Some(json) => script::interventions(json, &Path::Field(&root, "interventions"), &context)?,
         None => Vec::new(),
     };
-    let cursor = object.try_integer("cursor", "an event", 0, bounds::EVENTS)?;
-    let left_at_us = object.try_integer("left_at_us", "a number of microseconds", 0, bounds::AT_MS * 1000)?;
+    let cursor = object.integer("cursor", "an event", 0, bounds::EVENTS)?;
+    let left_at_us = object.integer("left_at_us", "a number of microseconds", 0, bounds::AT_MS * 1000)?;
     Ok(Recording { scenario, interventions, cursor, left_at_us, engine: engine as u32 })
 }
 
@@ -117,13 +116,13 @@ pub fn scenario(json: &Value) -> Result<Scenario, ScenarioError> {
 /// Reads a scenario, and resolves its protocol through `lookup`.
 pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, ScenarioError> {
     let root = Path::Root("the scenario");
-    let object = Object::try_raw(json, &root)?;
+    let object = Object::raw(json, &root)?;
     // The version comes first: a file of a later version may have fields that this version does not know.
-    object.try_required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
+    object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
     let is_program = loader::has_program(&object);
     let fields = [FIELDS, if is_program { loader::FIELDS } else { &[] }].concat();
-    object.try_check("a scenario", &fields)?;
-    object.try_optional("$schema", "a string", Value::as_str)?;
+    object.check("a scenario", &fields)?;
+    object.optional("$schema", "a string", Value::as_str)?;
 
     let title = read_text(&object, "title", bounds::TITLE_CHARS)?;
     let watch = read_text(&object, "watch", bounds::WATCH_CHARS)?;
@@ -131,8 +130,8 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
     let variant = read_variant(&object, protocol)?;
     let max = MAX_NODES as u64;
     let nodes =
-        object.try_required("nodes", format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max))? as u8;
-    let seed = object.try_integer("seed", "an integer", 0, u64::MAX)?.unwrap_or(DEFAULT_SEED);
+        object.required("nodes", format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max))? as u8;
+    let seed = object.integer("seed", "an integer", 0, u64::MAX)?.unwrap_or(DEFAULT_SEED);
     let settings = read_settings(&object, protocol)?;
     let network = read_network(&object)?;
     let disk = read_disk(&object)?;
@@ -144,8 +143,7 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
         Some(json) => script::steps(json, &Path::Field(&root, "script"), &context)?,
         None => Vec::new(),
     };
-    let opens_at_us =
-        object.try_integer("opens_at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.map(|ms| ms * 1000);
+    let opens_at_us = object.integer("opens_at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.map(|ms| ms * 1000);
     let stop = read_stop(&object)?;
     let scenario = Scenario {
         title,
@@ -162,7 +160,7 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
         opens_at_us,
         stop,
     };
-    protocol.try_configure(&scenario.setup()).map_err(ScenarioError::Settings)?;
+    protocol.configure(&scenario.setup()).map_err(ScenarioError::Settings)?;
     Ok(scenario)
 }
 
@@ -170,7 +168,7 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
 fn read_text(scenario: &Object<'_>, name: &str, max_chars: usize) -> Result<String, ScenarioError> {
     let expected = format_args!("a string of at most {max_chars} characters");
     let text =
-        scenario.try_optional(name, expected, |json| json.as_str().filter(|text| text.chars().count() <= max_chars))?;
+        scenario.optional(name, expected, |json| json.as_str().filter(|text| text.chars().count() <= max_chars))?;
     Ok(text.unwrap_or_default().to_string())
 }
 
@@ -182,7 +180,7 @@ fn read_protocol(scenario: &Object<'_>, lookup: Lookup<'_>) -> Result<&'static A
         }
         Lookup::Named(_) => {
             let built_in: Vec<_> = registry::ALL.iter().map(|protocol| (protocol.id, *protocol)).collect();
-            Ok(scenario.try_required_word("protocol", &built_in)?)
+            Ok(scenario.required_word("protocol", &built_in)?)
         }
     }
 }
@@ -197,7 +195,7 @@ fn read_variant(scenario: &Object<'_>, protocol: &'static AnyProtocol) -> Result
     }
     let mut variants = vec![("correct", "correct")];
     variants.extend(protocol.variants.iter().map(|variant| (variant.id, variant.id)));
-    Ok(scenario.try_word("variant", &variants)?.unwrap_or("correct"))
+    Ok(scenario.word("variant", &variants)?.unwrap_or("correct"))
 }
 
 /// Reads the protocol's settings. An explicit value overrides that of the preset, a named group of settings.
@@ -207,7 +205,7 @@ fn read_settings(
 ) -> Result<Vec<(&'static str, SettingValue)>, ScenarioError> {
     let Some(json) = scenario.get("settings") else { return Ok(Vec::new()) };
     let path = Path::Field(&Path::Root("the scenario"), "settings");
-    let object = Object::try_raw(json, &path)?;
+    let object = Object::raw(json, &path)?;
     let presets: Vec<_> = Preset::of(protocol.id).map(|preset| (preset.id, preset)).collect();
     let mut names: Vec<_> =
         protocol.settings.iter().chain(protocol.model().lists).map(|setting| setting.name).collect();
@@ -219,7 +217,7 @@ fn read_settings(
         return Err(ScenarioError::UnknownSetting { path, protocol: protocol.id, known: names });
     }
 
-    let preset = if presets.is_empty() { None } else { object.try_word("preset", &presets)? };
+    let preset = if presets.is_empty() { None } else { object.word("preset", &presets)? };
     let mut settings = Vec::new();
     for setting in protocol.settings {
         let explicit = read_setting(&object, setting)?;
@@ -232,7 +230,7 @@ fn read_settings(
     for setting in protocol.model().lists {
         let SettingKind::Integer { min, max, .. } = setting.kind else { continue };
         let expected = format_args!("a list of up to {} integers from {min} to {max}", bounds::LIST_ITEMS);
-        let items = object.try_optional(setting.name, expected, |json| read_integers(json, min, max))?;
+        let items = object.optional(setting.name, expected, |json| read_integers(json, min, max))?;
         settings.extend(items.into_iter().flatten().map(|item| (setting.name, SettingValue::Integer(item))));
     }
     Ok(settings)
@@ -241,14 +239,14 @@ fn read_settings(
 fn read_setting(object: &Object<'_>, setting: &Setting) -> Result<Option<SettingValue>, ScenarioError> {
     let value = match setting.kind {
         SettingKind::Flag { .. } => {
-            object.try_optional(setting.name, "true or false", Value::as_bool)?.map(SettingValue::Flag)
+            object.optional(setting.name, "true or false", Value::as_bool)?.map(SettingValue::Flag)
         }
         SettingKind::Integer { min, max, .. } => {
-            object.try_integer(setting.name, "an integer", min, max)?.map(SettingValue::Integer)
+            object.integer(setting.name, "an integer", min, max)?.map(SettingValue::Integer)
         }
         SettingKind::Timeout { min, max, .. } => {
             let expected = format_args!("[low, high] with {min} <= low <= high <= {max}");
-            object.try_optional(setting.name, expected, |json| read_range(json, min, max))?
+            object.optional(setting.name, expected, |json| read_range(json, min, max))?
         }
     };
     Ok(value)
@@ -279,20 +277,18 @@ const NETWORK_FIELDS: &[&str] =
 
 fn read_network(scenario: &Object<'_>) -> Result<Network, ScenarioError> {
     let path = Path::Field(&Path::Root("the scenario"), "network");
-    let json = scenario.try_required("network", "an object with a model", Some)?;
-    let object = Object::try_open(json, &path, "network", NETWORK_FIELDS)?;
-    let model = object.try_required_word("model", MODELS)?;
+    let json = scenario.required("network", "an object with a model", Some)?;
+    let object = Object::open(json, &path, "network", NETWORK_FIELDS)?;
+    let model = object.required_word("model", MODELS)?;
     reject_unused_fields(&object, model)?;
 
     let delta_ms = match model {
         Model::Asynchronous => 0,
-        _ => {
-            object.try_integer("delta_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.unwrap_or(DEFAULT_DELTA_MS)
-        }
+        _ => object.integer("delta_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.unwrap_or(DEFAULT_DELTA_MS),
     };
     let min_ms = read_min_delay_ms(&object, model, delta_ms)?;
-    let gst_ms = object.try_integer("gst_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
-    let drift = object.try_integer("drift_ppm", "parts per million", 0, u64::from(bounds::DRIFT_PPM))?.unwrap_or(0);
+    let gst_ms = object.integer("gst_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
+    let drift = object.integer("drift_ppm", "parts per million", 0, u64::from(bounds::DRIFT_PPM))?.unwrap_or(0);
     Ok(Network {
         model,
         min_us: min_ms * 1000,
@@ -328,13 +324,13 @@ fn read_min_delay_ms(network: &Object<'_>, model: Model, delta_ms: u64) -> Resul
         Model::Asynchronous => "a number of milliseconds",
         _ => "a number of milliseconds (no more than delta_ms)",
     };
-    Ok(network.try_integer("min_ms", expected, 0, upper_limit)?.unwrap_or(default))
+    Ok(network.integer("min_ms", expected, 0, upper_limit)?.unwrap_or(default))
 }
 
 fn read_links(network: &Object<'_>) -> Result<Links, ScenarioError> {
-    let links = network.try_word("links", LINKS)?.unwrap_or_default();
+    let links = network.word("links", LINKS)?.unwrap_or_default();
     if links == Links::InOrder {
-        if network.try_word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random) != Scheduler::Random {
+        if network.word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random) != Scheduler::Random {
             return Err(ScenarioError::OrderedLinksNeedRandomScheduler);
         }
         if probability(network, "duplication")? > 0 {
@@ -345,7 +341,7 @@ fn read_links(network: &Object<'_>) -> Result<Links, ScenarioError> {
 }
 
 fn read_scheduler(network: &Object<'_>, model: Model) -> Result<Scheduler, ScenarioError> {
-    let scheduler = network.try_word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random);
+    let scheduler = network.word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random);
     match (scheduler, model) {
         (Scheduler::Manual, Model::Synchronous) => Err(ScenarioError::ManualSchedulerInSynchronousModel),
         (Scheduler::Adversary, Model::Synchronous | Model::PartiallySynchronous) => {
@@ -360,10 +356,10 @@ fn read_disk(scenario: &Object<'_>) -> Result<Disk, ScenarioError> {
     let path = Path::Field(&Path::Root("the scenario"), "disk");
     let default = Disk::default();
     let Some(json) = scenario.get("disk") else { return Ok(default) };
-    let object = Object::try_open(json, &path, "disk", &["min_us", "max_us"])?;
-    let min_us = object.try_integer("min_us", "a number of microseconds", 0, bounds::DISK_US)?;
+    let object = Object::open(json, &path, "disk", &["min_us", "max_us"])?;
+    let min_us = object.integer("min_us", "a number of microseconds", 0, bounds::DISK_US)?;
     let lower_limit = min_us.unwrap_or(0);
-    let max_us = object.try_integer("max_us", "a number of microseconds", lower_limit, bounds::DISK_US)?;
+    let max_us = object.integer("max_us", "a number of microseconds", lower_limit, bounds::DISK_US)?;
     let max_us = max_us.unwrap_or(default.max_us.max(lower_limit));
     Ok(Disk { min_us: min_us.unwrap_or(default.min_us.min(max_us)), max_us })
 }
@@ -372,11 +368,10 @@ fn read_clients(scenario: &Object<'_>) -> Result<Option<Clients>, ScenarioError>
     let path = Path::Field(&Path::Root("the scenario"), "clients");
     let Some(json) = scenario.get("clients") else { return Ok(None) };
     let fields = &["count", "operations", "state_machine", "think_ms", "timeout_ms", "partitioned", "asks_all"];
-    let object = Object::try_open(json, &path, "clients", fields)?;
-    let number = |name, max: u64| {
-        object.try_required(name, format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max))
-    };
-    let milliseconds = |name, min| object.try_integer(name, "a number of milliseconds", min, bounds::CLIENT_MS);
+    let object = Object::open(json, &path, "clients", fields)?;
+    let number =
+        |name, max: u64| object.required(name, format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max));
+    let milliseconds = |name, min| object.integer(name, "a number of milliseconds", min, bounds::CLIENT_MS);
     // If neither field is given, there is no workload, and only `propose` steps use the state machine.
     let (count, operations) = match object.get("count").or(object.get("operations")) {
         Some(_) => (number("count", bounds::CLIENTS.into())?, number("operations", bounds::OPERATIONS.into())?),
@@ -385,22 +380,22 @@ fn read_clients(scenario: &Object<'_>) -> Result<Option<Clients>, ScenarioError>
     Ok(Some(Clients {
         count: count as u16,
         operations: operations as u32,
-        state_machine: object.try_word("state_machine", STATE_MACHINES)?.unwrap_or(StateMachine::Log),
+        state_machine: object.word("state_machine", STATE_MACHINES)?.unwrap_or(StateMachine::Log),
         think_us: milliseconds("think_ms", 0)?.unwrap_or(DEFAULT_THINK_MS) * 1000,
         timeout_us: milliseconds("timeout_ms", 1)?.unwrap_or(DEFAULT_CLIENT_TIMEOUT_MS) * 1000,
-        partitioned: object.try_optional("partitioned", "true or false", Value::as_bool)?.unwrap_or(false),
-        asks_all: object.try_optional("asks_all", "true or false", Value::as_bool)?.unwrap_or(false),
+        partitioned: object.optional("partitioned", "true or false", Value::as_bool)?.unwrap_or(false),
+        asks_all: object.optional("asks_all", "true or false", Value::as_bool)?.unwrap_or(false),
     }))
 }
 
 fn read_stop(scenario: &Object<'_>) -> Result<Stop, ScenarioError> {
     let path = Path::Field(&Path::Root("the scenario"), "stop");
     let expected = "at least one of at_ms, events and quiescent";
-    let json = scenario.try_required("stop", format_args!("an object with {expected}"), Some)?;
-    let object = Object::try_open(json, &path, "stop", &["at_ms", "events", "quiescent"])?;
-    let at_ms = object.try_integer("at_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
-    let events = object.try_integer("events", "a number", 1, bounds::EVENTS)?;
-    let quiescent = object.try_optional("quiescent", "true or false", Value::as_bool)?.unwrap_or(false);
+    let json = scenario.required("stop", format_args!("an object with {expected}"), Some)?;
+    let object = Object::open(json, &path, "stop", &["at_ms", "events", "quiescent"])?;
+    let at_ms = object.integer("at_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
+    let events = object.integer("events", "a number", 1, bounds::EVENTS)?;
+    let quiescent = object.optional("quiescent", "true or false", Value::as_bool)?.unwrap_or(false);
     if at_ms.is_none() && events.is_none() && !quiescent {
         return Err(scenario.invalid("stop", expected, "none of them").into());
     }

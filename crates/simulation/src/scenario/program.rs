@@ -3,7 +3,7 @@
 //!
 //! The script of such a scenario refers to messages and timers that only the code declares, so parsing it has to run
 //! the code. Code runs only through a *loader*, which turns source into a protocol: either the one passed to
-//! [`Recording::try_with_loader`], or the one installed with [`set_loader`]. [`peek`], the `try_with_protocol`
+//! [`Recording::with_loader`], or the one installed with [`set_loader`]. [`peek`], the `with_protocol`
 //! functions and serialisation never run code.
 
 use super::error::{RecordingError, ScenarioError};
@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 pub fn peek(text: &str) -> Option<Source> {
     let recording = recording(text).ok()?;
     let root = Path::Root("the scenario");
-    let scenario = Object::try_raw(&recording["scenario"], &root).ok()?;
+    let scenario = Object::raw(&recording["scenario"], &root).ok()?;
     if !has_program(&scenario) {
         return None;
     }
@@ -33,20 +33,20 @@ pub fn recording(text: &str) -> Result<Value, RecordingError> {
     if link::in_file(text) {
         return link::decode_json(text);
     }
-    crate::input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
-    Ok(json!({ "engine": super::ENGINE, "scenario": json::try_parse(text.as_bytes())? }))
+    crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
+    Ok(json!({ "engine": super::ENGINE, "scenario": json::parse(text.as_bytes())? }))
 }
 
 impl Scenario {
     /// Reads a scenario from JSON, using `protocol` instead of the one that the scenario names.
-    pub fn try_with_protocol(json: &Value, protocol: &'static AnyProtocol) -> Result<Scenario, ScenarioError> {
+    pub fn with_protocol(json: &Value, protocol: &'static AnyProtocol) -> Result<Scenario, ScenarioError> {
         parse::scenario_of(json, Lookup::Given(protocol))
     }
 }
 
 impl Recording {
     /// Reads a link or a scenario file. An embedded program is passed to `loader`, which can reject it with a message.
-    pub fn try_with_loader(
+    pub fn with_loader(
         text: &str,
         loader: &dyn Fn(&Source) -> Result<&'static AnyProtocol, String>,
     ) -> Result<Recording, RecordingError> {
@@ -54,7 +54,7 @@ impl Recording {
     }
 
     /// Reads a link or a scenario file, with `protocol` in place of the one that it names.
-    pub fn try_with_protocol(text: &str, protocol: &'static AnyProtocol) -> Result<Recording, RecordingError> {
+    pub fn with_protocol(text: &str, protocol: &'static AnyProtocol) -> Result<Recording, RecordingError> {
         Ok(parse::recording(&recording(text)?, Lookup::Given(protocol))?)
     }
 }

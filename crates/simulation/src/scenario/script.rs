@@ -6,7 +6,7 @@
 use super::condition;
 use super::control::{Control, FixedDelay};
 use super::error::ScenarioError;
-use super::fields::{FieldError, Object, list, pick, probability, try_array};
+use super::fields::{FieldError, Object, array, list, pick, probability};
 use super::format::{Count, Lateness, Pattern, Step, Verb, bounds};
 use super::json::{Path, is_word, unsigned};
 use super::names::Names;
@@ -87,7 +87,7 @@ const ACTIONS: &[Syntax] = &[
 
 /// Reads a script.
 pub fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Step>, ScenarioError> {
-    let items = try_array(json, path, "an array of steps")?;
+    let items = array(json, path, "an array of steps")?;
     if items.len() > bounds::STEPS {
         let expected = format_args!("at most {} steps", bounds::STEPS);
         return Err(FieldError::invalid(path, expected, items.len()).into());
@@ -97,10 +97,9 @@ pub fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec
     for (i, item) in items.iter().enumerate() {
         let path = Path::Index(path, i);
         let (object, syntax) = open_step(item, &path, &["at_ms", "optional"], &[VERBS, EXPECT])?;
-        let at_us =
-            object.try_optional("at_ms", ExpectedTime { earliest_us }, |json| read_time_us(json, earliest_us))?;
+        let at_us = object.optional("at_ms", ExpectedTime { earliest_us }, |json| read_time_us(json, earliest_us))?;
         earliest_us = at_us.unwrap_or(earliest_us);
-        let optional = object.try_optional("optional", "true or false", Value::as_bool)?.unwrap_or(false);
+        let optional = object.optional("optional", "true or false", Value::as_bool)?.unwrap_or(false);
         steps.push(Step { at_us, verb: Reader { object, path: &path, context }.verb(syntax)?, optional });
     }
     Ok(steps)
@@ -108,7 +107,7 @@ pub fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec
 
 /// Reads the interventions of a recording.
 pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Intervention>, ScenarioError> {
-    let items = try_array(json, path, "an array of interventions")?;
+    let items = array(json, path, "an array of interventions")?;
     if items.len() > bounds::STEPS {
         let expected = format_args!("at most {} interventions", bounds::STEPS);
         return Err(FieldError::invalid(path, expected, items.len()).into());
@@ -121,7 +120,7 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
         let path = Path::Index(path, i);
         let (object, syntax) = open_step(item, &path, &["event"], &[VERBS, ACTIONS])?;
         let expected = format_args!("an event from {earliest} to {} (they do not decrease)", bounds::EVENTS);
-        earliest = object.try_required("event", expected, |json| unsigned(json, earliest, bounds::EVENTS))?;
+        earliest = object.required("event", expected, |json| unsigned(json, earliest, bounds::EVENTS))?;
         let action = Reader { object, path: &path, context: &context }.action(syntax)?;
         context.manual |= matches!(action, Action::TakeOver { .. }) || action == Control::Suspend.into();
         interventions.push(Intervention { event: earliest, action });
@@ -155,7 +154,7 @@ fn read_time_us(json: &Value, earliest_us: u64) -> Option<u64> {
 /// Reads a time in milliseconds with at most three decimal places, as µs.
 #[doc(hidden)]
 pub fn moment(object: &Object<'_>, name: &str) -> Result<Option<u64>, FieldError> {
-    object.try_optional(name, ExpectedTime { earliest_us: 0 }, |json| read_time_us(json, 0))
+    object.optional(name, ExpectedTime { earliest_us: 0 }, |json| read_time_us(json, 0))
 }
 
 /// Describes the valid times of a step in an error message.
@@ -177,18 +176,18 @@ fn open_step<'a>(
     common: &[&'static str],
     tables: &[&'static [Syntax]],
 ) -> Result<(Object<'a>, &'static Syntax), FieldError> {
-    let object = Object::try_raw(json, path)?;
+    let object = Object::raw(json, path)?;
     let all_verbs = || tables.iter().flat_map(|table| table.iter());
     let syntax = object.get("do").and_then(|verb| all_verbs().find(|syntax| is_word(verb, syntax.name)));
     let Some(syntax) = syntax else {
         let names: Vec<_> = all_verbs().map(|syntax| syntax.name).collect();
         // This always fails, with the usual message for a missing or an invalid field.
-        return object.try_required("do", format_args!("one of {}", list(&names)), |_| None);
+        return object.required("do", format_args!("one of {}", list(&names)), |_| None);
     };
     // The error lists the fields in the order in which files have them: the time or event comes before `do`.
     let (leading, trailing) = common.split_at(common.len().min(1));
     let known = [leading, &["do"], syntax.fields, trailing].concat();
-    object.try_check(syntax.name, &known)?;
+    object.check(syntax.name, &known)?;
     Ok((object, syntax))
 }
 
@@ -201,8 +200,7 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     fn action(&self, syntax: &'static Syntax) -> Result<Action, ScenarioError> {
-        let number =
-            |field, what: &str| self.object.try_required(field, what, |json| u32::try_from(json.as_u64()?).ok());
+        let number = |field, what: &str| self.object.required(field, what, |json| u32::try_from(json.as_u64()?).ok());
         let id = || number("id", "the number of a message");
         Ok(match syntax.name {
             "deliver-message" => Action::DeliverMessage { id: id()? },
@@ -229,7 +227,7 @@ impl Reader<'_> {
             "propose" => {
                 let node = node()?;
                 let value = self.value()?;
-                match self.object.try_optional("retry", "true or false", Value::as_bool)? {
+                match self.object.optional("retry", "true or false", Value::as_bool)? {
                     Some(false) => Verb::ProposeOnce { node, value },
                     _ => Verb::Propose { node, value },
                 }
@@ -256,7 +254,7 @@ impl Reader<'_> {
             "fire" => Verb::Fire { node: node()?, timer: self.timer()? },
             "settle" => Verb::Settle,
             "expect" => {
-                let json = self.object.try_required("that", "a condition", Some)?;
+                let json = self.object.required("that", "a condition", Some)?;
                 Verb::Expect { condition: condition::read(json, &Path::Field(self.path, "that"), self.context.nodes)? }
             }
             other => unreachable!("the verb {other} has a syntax and no reader"),
@@ -265,7 +263,7 @@ impl Reader<'_> {
 
     fn node(&self, name: &str) -> Result<NodeId, FieldError> {
         let nodes = self.context.nodes;
-        self.object.try_required(name, ExpectedNode(nodes), |json| node_name::read(json, nodes))
+        self.object.required(name, ExpectedNode(nodes), |json| node_name::read(json, nodes))
     }
 
     fn value(&self) -> Result<String, FieldError> {
@@ -273,29 +271,27 @@ impl Reader<'_> {
         if !values.is_empty() {
             let expected = format_args!("one of {}", list(values));
             let is_valid = |text: &&str| values.contains(text);
-            return self
-                .object
-                .try_required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string));
+            return self.object.required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string));
         }
         let expected = format_args!("a string of at most {} bytes", bounds::VALUE_BYTES);
         let is_valid = |text: &&str| text.len() <= bounds::VALUE_BYTES;
-        self.object.try_required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string))
+        self.object.required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string))
     }
 
     fn disk_lost(&self) -> Result<bool, FieldError> {
-        Ok(self.object.try_word("disk", &[("kept", false), ("lost", true)])?.unwrap_or(false))
+        Ok(self.object.word("disk", &[("kept", false), ("lost", true)])?.unwrap_or(false))
     }
 
     /// Reads the extra delay in `by_ms`, which must be at least `min` milliseconds, and converts it to µs.
     fn delay_us(&self, min: u64) -> Result<u64, FieldError> {
         let expected = format_args!("a number of milliseconds from {min} to {}", bounds::DELAY_MS);
-        self.object.try_required("by_ms", expected, |json| unsigned(json, min, bounds::DELAY_MS)).map(|ms| ms * 1000)
+        self.object.required("by_ms", expected, |json| unsigned(json, min, bounds::DELAY_MS)).map(|ms| ms * 1000)
     }
 
     fn lateness(&self) -> Result<Lateness, FieldError> {
         let milliseconds = |name, min: u64| {
             let expected = format_args!("a number of milliseconds from {min} to {}", bounds::DELAY_MS);
-            self.object.try_required(name, expected, |json| unsigned(json, min, bounds::DELAY_MS))
+            self.object.required(name, expected, |json| unsigned(json, min, bounds::DELAY_MS))
         };
         let min_ms = milliseconds("min_ms", 1)?;
         let max_ms = milliseconds("max_ms", min_ms)?;
@@ -309,8 +305,8 @@ impl Reader<'_> {
     /// Reads the groups of a partition, which must be disjoint and not empty.
     fn groups(&self) -> Result<Vec<NodeSet>, FieldError> {
         let path = Path::Field(self.path, "groups");
-        let json = self.object.try_required("groups", "an array of groups of nodes", Some)?;
-        let items = try_array(json, &path, "an array of groups of nodes")?;
+        let json = self.object.required("groups", "an array of groups of nodes", Some)?;
+        let items = array(json, &path, "an array of groups of nodes")?;
         if items.is_empty() {
             return Err(FieldError::expected(&path, "at least one group"));
         }
@@ -319,7 +315,7 @@ impl Reader<'_> {
         for (i, item) in items.iter().enumerate() {
             let path = Path::Index(&path, i);
             let mut group = NodeSet::default();
-            for (j, json) in try_array(item, &path, "an array of nodes")?.iter().enumerate() {
+            for (j, json) in array(item, &path, "an array of nodes")?.iter().enumerate() {
                 let path = Path::Index(&path, j);
                 let node = node_name::read(json, self.context.nodes)
                     .ok_or_else(|| FieldError::unexpected(&path, ExpectedNode(self.context.nodes), json))?;
@@ -360,28 +356,27 @@ impl Reader<'_> {
     fn fixed_delay(&self) -> Result<FixedDelay, FieldError> {
         let node = |name| self.object.get(name).map(|_| self.node(name)).transpose();
         let expected = format_args!("a number of milliseconds from 0 to {}", bounds::DELAY_MS);
-        let ms = self.object.try_required("ms", expected, |json| unsigned(json, 0, bounds::DELAY_MS))?;
+        let ms = self.object.required("ms", expected, |json| unsigned(json, 0, bounds::DELAY_MS))?;
         Ok(FixedDelay { from: node("from")?, to: node("to")?, us: ms * 1000 })
     }
 
     fn pattern(&self) -> Result<Pattern, FieldError> {
         let path = Path::Field(self.path, "match");
         let Some(json) = self.object.get("match") else { return Ok(Pattern::default()) };
-        let object = Object::try_open(json, &path, "match", &["from", "to", "kind", "skip"])?;
+        let object = Object::open(json, &path, "match", &["from", "to", "kind", "skip"])?;
         let nodes = self.context.nodes;
         let kinds = &self.context.names.kinds;
         Ok(Pattern {
-            from: object.try_optional("from", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
-            to: object.try_optional("to", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
-            kind: object
-                .try_optional("kind", format_args!("one of {}", list(kinds)), |json| index_of_name(json, kinds))?,
-            skip: object.try_integer("skip", "a number", 0, bounds::COUNT.into())?.unwrap_or(0) as u32,
+            from: object.optional("from", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
+            to: object.optional("to", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
+            kind: object.optional("kind", format_args!("one of {}", list(kinds)), |json| index_of_name(json, kinds))?,
+            skip: object.integer("skip", "a number", 0, bounds::COUNT.into())?.unwrap_or(0) as u32,
         })
     }
 
     fn count(&self) -> Result<Count, FieldError> {
         let expected = format_args!("a number from 1 to {} or \"all\"", bounds::COUNT);
-        let count = self.object.try_optional("count", expected, |json| {
+        let count = self.object.optional("count", expected, |json| {
             if is_word(json, "all") {
                 Some(Count::All)
             } else {
@@ -393,7 +388,7 @@ impl Reader<'_> {
 
     fn skew(&self) -> Result<Verb, FieldError> {
         let signed = |name, what, max: i64| {
-            self.object.try_optional(name, format_args!("{what} from {} to {max}", -max), |json| {
+            self.object.optional(name, format_args!("{what} from {} to {max}", -max), |json| {
                 json.as_i64().filter(|number| (-max..=max).contains(number))
             })
         };
@@ -407,7 +402,7 @@ impl Reader<'_> {
 
     fn timer(&self) -> Result<u8, FieldError> {
         let timers = &self.context.names.timers;
-        self.object.try_required("timer", format_args!("one of {}", list(timers)), |json| index_of_name(json, timers))
+        self.object.required("timer", format_args!("one of {}", list(timers)), |json| index_of_name(json, timers))
     }
 }
 

@@ -40,7 +40,7 @@ impl Scenario {
 
     /// Validates the scenario by serialising it and parsing it again. An error starts with the path of the invalid
     /// field.
-    pub fn try_checked(&self) -> Result<Scenario, ScenarioError> {
+    pub fn checked(&self) -> Result<Scenario, ScenarioError> {
         parse::scenario_of(&self.to_value(), loader::Lookup::Named(&|_| Ok(self.protocol)))
     }
 }

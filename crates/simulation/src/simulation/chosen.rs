@@ -133,7 +133,7 @@ mod tests {
     #[test]
     fn a_delivery_after_a_gap_is_not_recorded() {
         let json = r#"{"version": 1, "protocol": "raft", "nodes": 3, "network": {"model": "synchronous"}, "stop": {"at_ms": 1}}"#;
-        let scenario = Scenario::from_json(json).unwrap();
+        let scenario = Scenario::try_from_json(json).unwrap();
         let cluster = scenario.protocol.cluster(&scenario.setup()).unwrap();
         let mut chosen = ChosenEntries::default();
         for index in [1, 1_000_000] {

@@ -120,7 +120,7 @@ impl Timeline {
     ///
     /// `adversary` picks the events if the scenario uses the adversary scheduler. `judge` evaluates the script's
     /// `expect` steps.
-    pub fn try_new(
+    pub fn new(
         scenario: Arc<Scenario>,
         interventions: Vec<Intervention>,
         options: Options,
@@ -128,7 +128,7 @@ impl Timeline {
         judge: Option<Judge>,
     ) -> Result<Self, SettingsError> {
         let interventions = Arc::new(interventions);
-        let mut world = World::try_new(scenario, interventions.clone(), options)?;
+        let mut world = World::new(scenario, interventions.clone(), options)?;
         if let Some(adversary) = adversary {
             world.set_adversary(adversary);
         }
@@ -305,7 +305,7 @@ mod tests {
     fn a_storm_of_messages_does_not_fill_the_memory() {
         let storm = r#"{"version": 1, "protocol": "reliable", "nodes": 25, "network": {"model": "partially-synchronous"},
             "clients": {"count": 100, "operations": 1000, "think_ms": 0, "timeout_ms": 1}, "stop": {"events": 40000}}"#;
-        let scenario = Arc::new(Scenario::from_json(storm).unwrap());
+        let scenario = Arc::new(Scenario::try_from_json(storm).unwrap());
         let mut timeline = Timeline::new(scenario, Vec::new(), Options::default(), None, None).unwrap();
         while timeline.step() {}
         let messages = |world: &Rc<World>| world.traffic.slots();

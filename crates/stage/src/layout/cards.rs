@@ -59,9 +59,6 @@ pub struct CardLabel {
     pub sender: String,
 }
 
-/// The former name of [`CardLabel`].
-pub use CardLabel as Face;
-
 /// A card for one waiting message, or a summary card for several.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]

@@ -50,7 +50,7 @@ mod work;
 pub use arc::Arc;
 pub use bands::{CommitLine, Note, NoteKind};
 pub use board::Board;
-pub use cards::{Card, CardLabel, Face, Inbox};
+pub use cards::{Card, CardLabel, Inbox};
 pub use clients::ClientBox;
 pub use commands::StateBox;
 pub use consensus_views::text::{LINE, width as text_width};

@@ -24,7 +24,7 @@ pub(super) fn recording(world: &World) -> Recording {
     if recording.interventions.is_empty() {
         return recording;
     }
-    Session::try_as_scenario(recording.clone()).map_or(recording, Recording::new)
+    Session::as_scenario(recording.clone()).map_or(recording, Recording::new)
 }
 
 /// Replays the run without the `culprits` and returns the final state, or `None` if the changed scenario is invalid.

@@ -77,7 +77,7 @@ mod tests {
     use consensus_engine::session::Session;
 
     fn session(nodes: u8) -> Session {
-        let mut session = Session::new(setup::resized(&setup::opening(), nodes)).unwrap();
+        let mut session = Session::try_new(setup::resized(&setup::opening(), nodes)).unwrap();
         session.advance(1_000_000);
         session
     }

@@ -7,9 +7,6 @@ use consensus_engine::protocol::{LivenessCondition, ProtocolInfo, TimingModel};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Model;
 
-// Earlier releases exported `Liveness` under this name.
-pub use self::Liveness as Progress;
-
 /// The guarantees of one protocol in one network model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Promise {

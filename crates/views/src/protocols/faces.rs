@@ -27,9 +27,6 @@ pub struct TwinStates {
     pub are_too_many: bool,
 }
 
-/// The former name of [`TwinStates`].
-pub use TwinStates as Faces;
-
 /// The status and the log of a Byzantine node's second twin.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -121,7 +118,8 @@ mod tests {
     /// too.
     #[test]
     fn each_face_commits_its_own_command() {
-        let mut session = Session::new(library::shipped("raft-lying-leader").unwrap().scenario().unwrap()).unwrap();
+        let mut session =
+            Session::try_new(library::shipped("raft-lying-leader").unwrap().try_scenario().unwrap()).unwrap();
         let mut last = Vec::new();
         while session.step() {
             let world = session.world();

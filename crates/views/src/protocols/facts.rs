@@ -7,7 +7,7 @@ use crate::colour;
 use crate::english::{count, upper};
 use crate::state::deliveries::command_at;
 use consensus_engine::erased::cluster::Nodes;
-use consensus_engine::protocol::two_faced::TwoFaced;
+use consensus_engine::protocol::two_faced::Twins;
 use consensus_engine::protocol::{Command, Contents, Inspect, NodeId, NodeRole, Value};
 use consensus_engine::simulation::{InFlight, MilestoneKind, World};
 
@@ -18,9 +18,6 @@ pub struct IndexedCommand {
     pub position: u64,
     pub command: Option<Command>,
 }
-
-/// The former name of [`IndexedCommand`].
-pub use IndexedCommand as Place;
 
 impl IndexedCommand {
     /// Looks up the index `position` in the log of `node`.
@@ -88,8 +85,8 @@ impl<'a> Sent<'a> {
         if let Some(honest) = nodes.downcast_ref::<Nodes<P>>() {
             return Some(honest.message(self.slot));
         }
-        // A run with Byzantine nodes wraps the protocol in `TwoFaced`.
-        let wrapped = nodes.downcast_ref::<Nodes<TwoFaced<P>>>()?;
+        // A run with Byzantine nodes wraps the protocol in `Twins`.
+        let wrapped = nodes.downcast_ref::<Nodes<Twins<P>>>()?;
         Some(&wrapped.message(self.slot).message)
     }
 
@@ -199,6 +196,6 @@ pub(crate) fn twin_state<P: Inspect>(world: &World, node: NodeId, twin: u8) -> O
     let nodes = world.cluster().any();
     match nodes.downcast_ref::<Nodes<P>>() {
         Some(honest) => honest.members[node.index()].state.as_ref(),
-        None => Some(nodes.downcast_ref::<Nodes<TwoFaced<P>>>()?.members[node.index()].state.as_ref()?.face(twin)),
+        None => Some(nodes.downcast_ref::<Nodes<Twins<P>>>()?.members[node.index()].state.as_ref()?.face(twin)),
     }
 }

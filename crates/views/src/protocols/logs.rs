@@ -22,9 +22,6 @@ pub use builder::LogsBuilder;
 #[doc(hidden)]
 pub use columns::STRIPES_PER_COLUMN;
 
-/// The former name of [`EntryStyle`].
-pub use EntryStyle as Look;
-
 /// The minimum capacity of [`Logs::of`].
 const MIN_COLUMNS: u64 = 4;
 
@@ -162,7 +159,7 @@ mod tests {
         for heal_at in (3_000_000..4_500_000).step_by(100_000) {
             let steps = [(2_216_000, cut.clone()), (heal_at, Verb::Heal)];
             let script = steps.map(|(at, verb)| Step { at_us: Some(at), verb, optional: false }).to_vec();
-            let mut session = Session::new(Scenario { script, ..setup::opening() }).unwrap();
+            let mut session = Session::try_new(Scenario { script, ..setup::opening() }).unwrap();
             while session.world().now() < heal_at + 100_000 {
                 session.step();
                 for list in logs(&session, 16).lists {
@@ -176,7 +173,7 @@ mod tests {
 
     #[test]
     fn the_commit_line_follows_the_last_committed_command() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         let mut looks = [false; 4];
         while session.world().now() < 2 * setup::OPENING_US && session.step() {
             let logs = logs(&session, 12);
@@ -195,7 +192,7 @@ mod tests {
     #[test]
     fn a_crashed_node_shows_what_is_on_its_disk() {
         for (scenario, keeps) in [("raft-first-run", true), ("vr-first-run", false)] {
-            let mut session = Session::new(library::shipped(scenario).unwrap().scenario().unwrap()).unwrap();
+            let mut session = Session::try_new(library::shipped(scenario).unwrap().try_scenario().unwrap()).unwrap();
             session.play(3_000_000, 100_000);
             assert!(session.perform(Verb::Crash { node: NodeId(1) }));
             let lists = logs(&session, 12).lists;
@@ -207,7 +204,7 @@ mod tests {
 
     #[test]
     fn a_log_that_ends_before_the_first_column_shows_its_command_count() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(2_000_000, 100_000);
         let behind = NodeId(0);
         let others = NodeId::all(5).filter(|node| *node != behind).collect();
@@ -221,7 +218,7 @@ mod tests {
 
     #[test]
     fn every_side_keeps_its_last_committed_entry_in_sight() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.advance(2_000_000);
         let leader = session.world().leaderships().last().unwrap().node;
         assert!(session.perform(Verb::Partition { groups: vec![NodeSet::of(leader)] }));
@@ -241,7 +238,7 @@ mod tests {
 
     #[test]
     fn under_an_adversary_a_column_is_one_position_and_repeats_are_marked() {
-        let mut session = Session::new(setup::with_model(&setup::opening(), Model::Asynchronous)).unwrap();
+        let mut session = Session::try_new(setup::with_model(&setup::opening(), Model::Asynchronous)).unwrap();
         session.advance(2_000_000);
         assert!(session.perform(setup::network_step(session.world()).unwrap()));
         let mut skips = 0;
@@ -280,7 +277,7 @@ mod tests {
 
     #[test]
     fn each_side_of_a_divided_network_has_its_own_line() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         let perspective = Perspective::everything(session.world());
         let cluster = Cluster::of(&perspective, session.world().now());
@@ -306,7 +303,8 @@ mod tests {
 
     #[test]
     fn the_larger_side_shows_what_the_last_messages_across_the_cut_have_confirmed() {
-        let mut session = Session::new(library::shipped("raft-two-leaders").unwrap().scenario().unwrap()).unwrap();
+        let mut session =
+            Session::try_new(library::shipped("raft-two-leaders").unwrap().try_scenario().unwrap()).unwrap();
         let mut late = false;
         while session.step() {
             let perspective = Perspective::everything(session.world());
@@ -335,8 +333,8 @@ mod tests {
 
     #[test]
     fn a_command_that_was_sent_twice_is_marked_even_when_the_first_one_is_out_of_sight() {
-        let scenario = library::find("partial/quorum-loss-raft").unwrap().scenario().unwrap();
-        let mut session = Session::new(scenario).unwrap();
+        let scenario = library::find("partial/quorum-loss-raft").unwrap().try_scenario().unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         let repeats = |session: &Session| {
             let delivered = session.world().application(NodeId(0)).delivered.iter();
             let repeats = delivered.filter(|delivery| !delivery.applied && !delivery.command.is_noop());
@@ -355,8 +353,8 @@ mod tests {
 
     #[test]
     fn confirmed_commands_that_differ_are_marked() {
-        let scenario = library::bug("raft", "commit-older-term").unwrap().scenario().unwrap();
-        let mut session = Session::new(scenario).unwrap();
+        let scenario = library::bug("raft", "commit-older-term").unwrap().try_scenario().unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.run();
         let logs = logs(&session, 12);
         let differing = logs.lists.iter().flat_map(|list| list.cells.iter().flatten()).filter(|cell| cell.differs);

@@ -36,7 +36,6 @@ pub mod words;
 pub mod work;
 pub mod zab;
 
-pub use crate::released::presenter::Presenter;
 pub(crate) use view::ProtocolView;
 
 use crate::claims::OrderClaim;
@@ -50,7 +49,6 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use past::Past;
 use picture::Picture;
-use std::sync::LazyLock;
 use work::OpenWork;
 
 /// The registered views. To add one, create its submodule and list it here.
@@ -100,12 +98,6 @@ pub fn identity(protocol: &AnyProtocol) -> Identity {
 #[doc(hidden)]
 pub fn is_vote(protocol: &ProtocolInfo, kind: &MessageKind) -> Option<bool> {
     Some(registered_view(protocol)?.votes.contains(&kind.name))
-}
-
-/// Returns the [`Presenter`] of a protocol (the stable public part of its view), or the neutral one.
-pub fn find(protocol: &ProtocolInfo) -> &'static Presenter {
-    static ALL: LazyLock<Vec<Presenter>> = LazyLock::new(|| VIEWS.iter().map(|view| view.presenter()).collect());
-    ALL.iter().find(|presenter| presenter.id == protocol.id).unwrap_or(&neutral::PRESENTER)
 }
 
 impl Picture {

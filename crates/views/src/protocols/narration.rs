@@ -188,9 +188,6 @@ pub enum MessageRole {
     Routine,
 }
 
-/// The former name of [`MessageRole`].
-pub use MessageRole as Part;
-
 /// The narration templates for one message kind.
 #[derive(Clone, Copy, Debug)]
 pub struct Phrase {
@@ -238,9 +235,6 @@ pub enum RuleUsage {
     /// disk. If a handler applies several such rules, the first in [`Narration::reasons`] is narrated.
     Estimate(&'static str),
 }
-
-/// The former name of [`RuleUsage`].
-pub use RuleUsage as Use;
 
 impl RuleUsage {
     /// Returns the title of the beat, if the rule gets a separate one.

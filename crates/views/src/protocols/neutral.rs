@@ -1,19 +1,16 @@
 //! The default presentation of a protocol, and descriptions of messages and variables that several protocols share.
 //! Everything here uses only the engine's protocol-independent types.
 
+use super::ProtocolView;
 use super::broadcast::orders::Orders;
 use super::facts::{Sent, Speech, Subject};
 use super::narration::Narration;
 use super::picture::Picture;
-use super::{Presenter, ProtocolView};
 use crate::english::nodes;
 use crate::state::run;
 use consensus_engine::protocol::{Datum, MessageKind, NodeSet, Problem};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();
 
 /// The view of a protocol that defines none. It also supplies the defaults for all other views.
 pub(crate) const VIEW: ProtocolView = ProtocolView {

@@ -3,5 +3,3 @@
 
 pub mod area;
 pub mod claim;
-mod old_names;
-pub mod presenter;

@@ -171,7 +171,7 @@ fn with_faults(target: &Scenario, source: &Scenario) -> Option<Scenario> {
     let first_fault_us = script.first()?.at_us?;
     let opens_at_us = Some(round_down_to_ms(first_fault_us.saturating_sub(BEFORE_FAULT_US)));
     let faulty = Scenario { script, opens_at_us, ..target.clone() };
-    faulty.try_checked().is_ok().then_some(faulty)
+    faulty.checked().is_ok().then_some(faulty)
 }
 
 #[cfg(test)]
@@ -205,7 +205,7 @@ mod tests {
 
     #[test]
     fn faults_stay_where_the_cluster_grows() {
-        let outage = library::shipped("outages/cloudflare-2020").unwrap().scenario().unwrap();
+        let outage = library::shipped("outages/cloudflare-2020").unwrap().try_scenario().unwrap();
         assert_eq!(resized(&outage, 5).script, outage.script);
         assert_eq!(resized(&outage, 2).script, [], "n2 is gone");
     }
@@ -232,7 +232,7 @@ mod tests {
     fn floodset_decides_whichever_f_nodes_crash() {
         let floodset = with_model(&with_protocol(&opening(), registry::find("floodset").unwrap()), Model::Synchronous);
         for crashed in [[0, 4], [0, 1], [3, 4]] {
-            let mut session = Session::new(floodset.clone()).unwrap();
+            let mut session = Session::try_new(floodset.clone()).unwrap();
             session.advance(25_000);
             assert!(crashed.into_iter().all(|node| session.perform(Verb::Crash { node: NodeId(node) })));
             session.run();
@@ -247,7 +247,7 @@ mod tests {
         let floodset = registry::find("floodset").unwrap();
         for (nodes, seed) in [2, 3, 4, 5, 9].into_iter().flat_map(|nodes| (100..120).map(move |seed| (nodes, seed))) {
             for model in [Model::PartiallySynchronous, Model::Asynchronous] {
-                let mut session = Session::new(run_of(floodset, model, nodes, seed)).unwrap();
+                let mut session = Session::try_new(run_of(floodset, model, nodes, seed)).unwrap();
                 session.run();
                 let violated = session.world().monitor().violated().map(|violation| violation.name);
                 assert_eq!(violated, Some("Agreement"), "{model:?}, {nodes} nodes, seed {seed}");
@@ -257,7 +257,7 @@ mod tests {
 
     #[test]
     fn every_shipped_scenario_can_move_to_every_network() {
-        for scenario in library::all().map(|shipped| shipped.scenario().unwrap()) {
+        for scenario in library::all().map(|shipped| shipped.try_scenario().unwrap()) {
             for next in MODELS.map(|model| with_model(&scenario, model)) {
                 assert_eq!(next.checked().as_ref(), Ok(&next), "{}", scenario.title);
             }

@@ -45,9 +45,9 @@ pub fn are_possible(scenario: &Scenario) -> bool {
 }
 
 /// Returns a recording of the run so far, in which the leader turns Byzantine within a millisecond.
-pub fn try_with_lying_leader(session: &Session) -> Result<Recording, NoLeaderError> {
+pub fn with_lying_leader(session: &Session) -> Result<Recording, NoLeaderError> {
     let world = session.world();
-    let leader = world.try_node_named(LEADER, NodeState::Up).ok().filter(|node| world.leadership(*node).is_some());
+    let leader = world.node_named(LEADER, NodeState::Up).ok().filter(|node| world.leadership(*node).is_some());
     let leader = leader.ok_or(NoLeaderError { role: world.scenario().protocol.leader_word() })?;
     let mut recording = recording_up_to(session, world.events());
     // Under manual delivery without a script, no time passes before the visitor's next action.
@@ -77,7 +77,7 @@ pub fn with_audience(session: &Session, second_audience: Option<NodeSet>) -> Rec
 
 /// Advances the cursor until all Byzantine nodes are active, so that they are visible even if playback is paused.
 fn advance_to_byzantine_start(recording: Recording) -> Recording {
-    let Ok(mut session) = Session::try_open(recording.clone()) else { return recording };
+    let Ok(mut session) = Session::open(recording.clone()) else { return recording };
     while session.world().byzantine_nodes() != session.world().byzantine_config().nodes {
         if session.next_at().is_none() || !session.step() {
             break;
@@ -118,9 +118,4 @@ fn recording_up_to(session: &Session, event: u32) -> Recording {
     recording.left_at_us = None;
     recording.scenario.watch.clear();
     recording
-}
-
-/// Like [`try_with_lying_leader`], but returns the error as text.
-pub fn with_lying_leader(session: &Session) -> Result<Recording, String> {
-    try_with_lying_leader(session).map_err(|error| error.to_string())
 }

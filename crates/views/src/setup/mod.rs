@@ -14,7 +14,7 @@ pub mod restart;
 pub mod setting_words;
 pub mod words;
 
-pub use crate::network::promise::{Liveness, Lost, Needs, Progress, Promise, Safety};
+pub use crate::network::promise::{Liveness, Lost, Needs, Promise, Safety};
 pub use crate::network::steps::{
     beyond_timeouts, destabilize, network_step, stabilize, start_adversary, stop_adversary,
 };
@@ -142,11 +142,6 @@ pub fn set_preset(scenario: &mut Scenario, preset: Option<&Preset>) {
     }
 }
 
-/// The former name of [`paced_for_viewing`].
-pub fn calm(scenario: Scenario) -> Scenario {
-    paced_for_viewing(scenario)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -164,7 +159,7 @@ mod tests {
 
     #[test]
     fn the_opening_run_has_a_leader_and_entries() {
-        let mut session = Session::new(opening()).unwrap();
+        let mut session = Session::try_new(opening()).unwrap();
         session.advance(OPENING_US);
         assert!(session.world().leaderships().iter().any(|leadership| leadership.to.is_none()), "a node leads");
         assert!(session.world().max_delivered_index() > 0, "an entry is delivered");

@@ -99,7 +99,7 @@ pub fn with_earlier_faults(faults: &FaultSchedule, clean: &Scenario) -> Option<F
         is_fault(&step.verb) && !has_step(clean, *at_us, &step.verb) && !has_step(&usual, *at_us, &step.verb)
     };
     let step_times = steps_with_times(&scenario.script).filter(is_added).map(|(at_us, _)| at_us);
-    let byzantine = ByzantineConfig::try_read(&scenario.setup()).ok().filter(|byzantine| !byzantine.nodes.is_empty());
+    let byzantine = ByzantineConfig::read(&scenario.setup()).ok().filter(|byzantine| !byzantine.nodes.is_empty());
     let loss_time = (scenario.network.loss_ppm > clean.network.loss_ppm).then_some(0);
     let first_us = step_times.chain(byzantine.map(|byzantine| byzantine.from_us)).chain(loss_time).min()?;
     scenario.opens_at_us = Some(round_down_to_ms(first_us.saturating_sub(BEFORE_FAULT_US)));
@@ -115,7 +115,7 @@ pub fn before_first_fault(world: &World) -> Option<u64> {
     let faults = FaultSchedule::of(world);
     let scenario = faults.source();
     let steps = steps_with_times(&scenario.script).filter(|(_, step)| is_fault(&step.verb));
-    let byzantine = ByzantineConfig::try_read(&scenario.setup()).ok().map(|byzantine| byzantine.from_us);
+    let byzantine = ByzantineConfig::read(&scenario.setup()).ok().map(|byzantine| byzantine.from_us);
     let first_us = steps.map(|(at_us, _)| at_us).chain(byzantine).filter(|at_us| *at_us > 0).min()?;
     Some(round_down_to_ms(first_us.saturating_sub(BEFORE_FAULT_US)))
 }

@@ -305,7 +305,7 @@ mod tests {
         // On links that keep order, a cut in one direction stops the acknowledgements of the other one, too.
         let mut scenario = setup::opening();
         scenario.network.links = Links::AnyOrder;
-        let mut session = Session::new(scenario).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.play(setup::OPENING_US, 100_000);
         assert!(verbs.iter().all(|verb| session.perform(verb.clone())));
         Cluster::of(&Perspective::everything(session.world()), session.world().now())

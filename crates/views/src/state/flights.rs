@@ -194,7 +194,7 @@ mod tests {
 
     #[test]
     fn a_run_without_faults_has_quiet_intervals() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         let mut busy_for = 0;
         let mut quiet_for = 0;
@@ -213,7 +213,7 @@ mod tests {
 
     #[test]
     fn a_command_is_seen_first_and_then_its_answers() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         next(&mut session);
         for _ in 0..5 {
@@ -231,7 +231,8 @@ mod tests {
 
     #[test]
     fn the_votes_of_a_majority_are_seen_even_if_one_was_seen_before() {
-        let mut session = Session::new(library::find("raft-commit-older-term").unwrap().scenario().unwrap()).unwrap();
+        let mut session =
+            Session::try_new(library::find("raft-commit-older-term").unwrap().try_scenario().unwrap()).unwrap();
         session.advance(session.scenario().opens_at_us.unwrap());
         let votes = |session: &Session| {
             flights(session.world()).filter(|sent| sent.contents.purpose == Purpose::Support).count()

@@ -59,7 +59,7 @@ mod tests {
 
     #[test]
     fn only_the_commands_of_clients_get_capital_letters() {
-        let mut session = Session::new(setup::opening()).unwrap();
+        let mut session = Session::try_new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         for value in ["a77", "my b2"] {
             session.perform(Verb::Propose { node: NodeId(0), value: value.to_owned() });

@@ -58,7 +58,7 @@ pub fn is_authored(scenario: &Scenario) -> bool {
 pub fn is_correct_built_in(scenario: &Scenario) -> bool {
     let tolerated = scenario.protocol.tolerated_byzantine_nodes(scenario.nodes.into());
     let is_within_tolerance =
-        ByzantineConfig::try_read(&scenario.setup()).is_ok_and(|byzantine| byzantine.nodes.len() <= tolerated);
+        ByzantineConfig::read(&scenario.setup()).is_ok_and(|byzantine| byzantine.nodes.len() <= tolerated);
     !is_broken_variant(scenario) && !is_javascript(scenario.protocol) && is_within_tolerance
 }
 

@@ -138,8 +138,8 @@ mod tests {
 
     #[test]
     fn the_two_nodes_that_disagree_are_named() {
-        let scenario = library::bug("raft", "commit-older-term").unwrap().scenario().unwrap();
-        let mut session = Session::new(scenario).unwrap();
+        let scenario = library::bug("raft", "commit-older-term").unwrap().try_scenario().unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         assert_eq!(BrokenGuarantee::of(session.world()), None);
         session.run();
         let broken = BrokenGuarantee::of(session.world()).unwrap();

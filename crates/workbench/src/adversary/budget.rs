@@ -124,11 +124,11 @@ impl FaultBudget {
         program: Loaded,
         others: &OtherTests,
     ) -> Result<FaultBudget, PlanError> {
-        let object = Object::try_open(json, path, "random", FIELDS)?;
+        let object = Object::open(json, path, "random", FIELDS)?;
         if scenario.network.scheduler != Scheduler::Random {
             return Err(PlanError::WrongScheduler { path: object.path_of("scenario").to_string() });
         }
-        let seeds = object.try_required("seeds", "a number from 1 to 100000", |json| unsigned(json, 1, 100_000))?;
+        let seeds = object.required("seeds", "a number from 1 to 100000", |json| unsigned(json, 1, 100_000))?;
         let faults = read_faults(&object)?;
 
         let size_range = cluster_sizes(&object)?;
@@ -138,7 +138,7 @@ impl FaultBudget {
         let has_specific_goal =
             goal.is_some() || scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
 
-        let with_size = |nodes| Scenario { nodes, ..scenario.clone() }.try_checked();
+        let with_size = |nodes| Scenario { nodes, ..scenario.clone() }.checked();
         let mut sizes: Vec<u8> = match size_range {
             Some(sizes) => {
                 with_size(smallest)
@@ -162,12 +162,10 @@ impl FaultBudget {
             seeds,
             max_events: others.max_events,
             description: program.description(),
-            max_faults: object.try_integer("most_faults", "a number", 1, MAX_FAULTS)?.unwrap_or(MAX_FAULTS),
-            until_ms: object
-                .try_integer("until_ms", "a number of milliseconds", 1, 600_000)?
-                .unwrap_or(DEFAULT_UNTIL_MS),
-            requests: object.try_integer("requests", "a number", 0, MAX_REQUESTS)?.unwrap_or(0),
-            down: object.try_integer("down", "a number of nodes", 0, u64::from(largest) - 1)?.unwrap_or(0),
+            max_faults: object.integer("most_faults", "a number", 1, MAX_FAULTS)?.unwrap_or(MAX_FAULTS),
+            until_ms: object.integer("until_ms", "a number of milliseconds", 1, 600_000)?.unwrap_or(DEFAULT_UNTIL_MS),
+            requests: object.integer("requests", "a number", 0, MAX_REQUESTS)?.unwrap_or(0),
+            down: object.integer("down", "a number of nodes", 0, u64::from(largest) - 1)?.unwrap_or(0),
             ignores_time,
             has_reads: is_linearizable && !has_specific_goal && program.answers_reads(scenario.nodes),
             has_specific_goal,
@@ -291,14 +289,14 @@ impl FaultBudget {
 fn read_faults(object: &Object<'_>) -> Result<Vec<Fault>, PlanError> {
     let names: Vec<&str> = FAULTS.iter().map(|(name, _)| *name).collect();
     let parse = |json: &Value| json.as_array()?.iter().map(|fault| pick(fault, FAULTS)).collect();
-    let faults: Vec<Fault> = object.try_required("faults", format!("an array with some of {}", list(&names)), parse)?;
+    let faults: Vec<Fault> = object.required("faults", format!("an array with some of {}", list(&names)), parse)?;
     Ok(faults)
 }
 
 /// Reads the optional condition in `field`, which must be valid in a cluster of size `nodes`.
 fn read_condition(object: &Object<'_>, field: &str, nodes: u8) -> Result<Option<Condition>, PlanError> {
     let Some(json) = object.get(field) else { return Ok(None) };
-    match Condition::try_from_json(&json.to_string(), nodes) {
+    match Condition::from_json(&json.to_string(), nodes) {
         Ok(condition) => Ok(Some(condition)),
         Err(cause) => Err(PlanError::Condition(object.field_error(field, Box::new(cause)))),
     }
@@ -310,7 +308,7 @@ fn read_untimed(object: &Object<'_>, scenario: &Scenario, others: &OtherTests) -
     // Synchronous rounds and connection-based links cannot be simulated without time.
     let supports_untimed = network.model != Model::Synchronous && network.links == Links::AnyOrder;
     let untimed_by_default = others.ignores_time || network.model == Model::Asynchronous;
-    let untimed = object.try_optional("untimed", "true or false", Value::as_bool)?;
+    let untimed = object.optional("untimed", "true or false", Value::as_bool)?;
     if untimed == Some(true) && !supports_untimed {
         return Err(PlanError::UntimedUnsupported { path: object.path_of("untimed").to_string() });
     }

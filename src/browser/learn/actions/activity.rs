@@ -141,7 +141,7 @@ pub fn reveal_next_help(cx: &AppContext, activity: &Activity) {
 /// Restarts an activity and plays the author's solution. Saves the link to the learner's own attempt first.
 fn play_solution(cx: &AppContext, activity: &Activity) {
     let helped = activity.helped();
-    let solution = match activity.try_solution() {
+    let solution = match activity.solution() {
         Ok(solution) => solution,
         Err(error) => return show_error(cx, error),
     };

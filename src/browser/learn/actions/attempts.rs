@@ -63,7 +63,7 @@ pub fn open_challenge(cx: &AppContext, challenge: Rc<Challenge>) {
 /// Shows a challenge at its beginning, without adding a history entry.
 pub fn set_challenge(cx: &AppContext, challenge: Rc<Challenge>) -> Result<(), ActionError> {
     let Some(challenge) = prepare_instance(cx, challenge, address::student()) else { return Ok(()) };
-    show_session(cx, challenge.try_open()?, Activity::challenge(challenge.clone()));
+    show_session(cx, challenge.open()?, Activity::challenge(challenge.clone()));
     apply_rules(cx, &challenge);
     if versions::is_outdated(&challenge) {
         notify(cx, CHANGED.to_owned());
@@ -86,7 +86,7 @@ fn apply_rules(cx: &AppContext, challenge: &Rc<Challenge>) {
 /// Opens a challenge with the run of a link. If the link is damaged, the challenge begins again; if the run belongs
 /// to another scenario, it opens without the challenge.
 pub fn resume_challenge(cx: &AppContext, challenge: Rc<Challenge>, link: &str) -> Result<(), ActionError> {
-    let recording = match link::try_decode(link) {
+    let recording = match link::decode(link) {
         Ok((recording, _)) => recording,
         Err(error) => {
             set_challenge(cx, challenge)?;

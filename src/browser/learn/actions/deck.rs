@@ -191,7 +191,7 @@ fn open_slide(cx: &AppContext, location: Place) -> Result<(), ActionError> {
     match &slide.run {
         Run::Link(link) => report_error(cx, open_link(cx, link, screen.clone())),
         Run::Scenario(scenario) => {
-            let started = Playback::of(cx).change(|player| player.try_start(scenario));
+            let started = Playback::of(cx).change(|player| player.start(scenario));
             report_error(cx, started.map(|()| show_run(cx)));
         }
     }
@@ -236,7 +236,7 @@ fn plan_slide(cx: &AppContext, location: &Place) -> Option<Planning> {
 /// Returns whether a link is a run of the current scenario. The deck may have been edited since the link was made.
 pub fn matches_current_scenario(cx: &AppContext, link: &str) -> bool {
     // Encoding may omit parts of a scenario, so encode and decode the current one too before comparing.
-    let scenario = |link: &str| link::try_decode(link).ok().map(|(recording, _)| recording.scenario);
+    let scenario = |link: &str| link::decode(link).ok().map(|(recording, _)| recording.scenario);
     let current = run_link(cx).ok().and_then(|link| scenario(&link));
     current.is_some() && current == scenario(link)
 }

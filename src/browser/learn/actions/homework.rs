@@ -159,8 +159,8 @@ fn set_sheet(cx: &AppContext, mut sheet: Sheet) {
 
 /// Opens the file of a practice set. Returns `None` if `text` is not such a file.
 pub fn open_practice_set(cx: &AppContext, text: &str) -> Option<Result<(), ActionError>> {
-    let json = json::try_parse(text.as_bytes()).ok().filter(PracticeSet::resembles)?;
-    let set = match PracticeSet::try_read(&json) {
+    let json = json::parse(text.as_bytes()).ok().filter(PracticeSet::resembles)?;
+    let set = match PracticeSet::read(&json) {
         Ok(set) => Rc::new(set),
         Err(error) => return Some(Err(error.into())),
     };
@@ -171,7 +171,7 @@ pub fn open_practice_set(cx: &AppContext, text: &str) -> Option<Result<(), Actio
 
 /// Opens a link to a practice set. Returns `None` if `text` is not such a link.
 pub fn open_sheet(cx: &AppContext, text: &str) -> Option<Result<(), ActionError>> {
-    let parsed = link::best(text).as_ref().and_then(Sheet::try_from_link)?;
+    let parsed = link::best(text).as_ref().and_then(Sheet::from_link)?;
     Some(parsed.map(|sheet| set_sheet(cx, sheet)).map_err(ActionError::from))
 }
 

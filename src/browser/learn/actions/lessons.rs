@@ -77,7 +77,7 @@ fn visit_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
 fn plan_step(cx: &AppContext, lesson: &Rc<Lesson>, step: usize) -> Option<Planning> {
     let copy = lesson.clone();
     plan_for(cx, lesson.steps.get(step)?.scenario.as_ref()?, move |_| {
-        if let Ok(Some(mut session)) = copy.try_open(step)
+        if let Ok(Some(mut session)) = copy.open(step)
             && let Exercise::Question(question) = &copy.steps[step].exercise
         {
             session.run_until(question.until.clone());
@@ -94,9 +94,9 @@ pub fn set_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) -> Result<(), 
         .is_some_and(|earlier| earlier.lesson.id == lesson.id && earlier.step + 1 == step);
     // A step without its own run continues the previous one. A learner who jumped here has no such run, and gets
     // the author's solution to the most recent tasks.
-    let mut session = lesson.try_open(step)?;
+    let mut session = lesson.open(step)?;
     if session.is_none() && !is_next_step {
-        session = (0..step).rev().find_map(|earlier| lesson.try_solved(earlier).ok());
+        session = (0..step).rev().find_map(|earlier| lesson.solved(earlier).ok());
     }
 
     match session {

@@ -27,9 +27,9 @@ fn try_open_evidence(cx: &AppContext, scenario_json: &str, autoplay: Autoplay) -
     let scenario = Scenario::try_from_json(scenario_json)?;
     if cx.get::<ScreenState>().item.is_some() {
         // Load the run only to get its link.
-        Playback::of(cx).change(|player| player.try_start(&scenario))?;
+        Playback::of(cx).change(|player| player.start(&scenario))?;
         Playback::of(cx).pause();
-        let link = Playback::of(cx).query(Player::try_link)?;
+        let link = Playback::of(cx).query(Player::link)?;
         address::open_tab(&Route::of_link(&link));
         return Ok(());
     }

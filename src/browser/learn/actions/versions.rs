@@ -37,7 +37,7 @@ pub fn is_outdated(challenge: &Challenge) -> bool {
 
 /// Returns whether the run in a link misses the goal. A claim that the challenge is impossible is not graded.
 fn fails_grading(challenge: &Challenge, text: &str) -> bool {
-    !claims(text) && link::try_decode(text).is_ok_and(|(run, _)| !grade(challenge, &run).met)
+    !claims(text) && link::decode(text).is_ok_and(|(run, _)| !grade(challenge, &run).met)
 }
 
 /// Returns whether the link in `text` was submitted for this version of the challenge.

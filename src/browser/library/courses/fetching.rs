@@ -133,7 +133,7 @@ impl Fetched {
 pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, LoadError> {
     let fetched = Fetched::for_collection(file, folder).await?;
     let names = collection::names(file);
-    fetched.read(|find| collection::try_gather(file, shipped, find))?;
+    fetched.read(|find| collection::gather(file, shipped, find))?;
     let is_shipped =
         |name: &Name| name.places().iter().any(|location| location.shipped && fetched.files.get(location).is_some());
     Ok(names.into_iter().filter(is_shipped).map(|name| name.name).collect())
@@ -162,8 +162,8 @@ async fn read_body(address: &str, response: Response) -> Result<String, LoadErro
     }
     let buffer = JsFuture::from(response.array_buffer().map_err(|_| failed())?).await.map_err(|_| failed())?;
     let bytes = Uint8Array::new(&buffer);
-    let text = input::try_check_size(bytes.length().into(), bounds::FILE_BYTES)
-        .and_then(|()| input::try_text(&bytes.to_vec()).map(Cow::into_owned));
+    let text = input::check_size(bytes.length().into(), bounds::FILE_BYTES)
+        .and_then(|()| input::text(&bytes.to_vec()).map(Cow::into_owned));
     text.map_err(|error| LoadError::in_file(address, error))
 }
 

@@ -60,7 +60,7 @@ pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
     if is_custom() {
         return None;
     }
-    let collection = json::try_parse(fetch(SHIPPED).await.ok()?.as_bytes()).ok()?;
+    let collection = json::parse(fetch(SHIPPED).await.ok()?.as_bytes()).ok()?;
     if !Part::Lesson.items(&collection).into_iter().any(|item| item == id) {
         return None;
     }
@@ -93,7 +93,7 @@ pub async fn find_challenge(course: &Course, id: &str) -> Result<Option<Rc<Chall
     let listed = course.all_challenges().find(|challenge| challenge.id == id).cloned();
     Ok(match (listed, stored_file()) {
         (Some(listed), _) if is_bundled_copy(course, id) => {
-            let edited = load_shipped_item("challenges", id, Challenge::try_from_json).await?;
+            let edited = load_shipped_item("challenges", id, Challenge::from_json).await?;
             if let Some(item) = &edited {
                 register(Part::Challenge, &item.id, &item.title);
             }

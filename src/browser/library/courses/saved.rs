@@ -82,7 +82,7 @@ fn replaced_sheet_key(sheet: &Sheet) -> String {
 }
 
 fn read_sheet(key: &str) -> Option<Sheet> {
-    Sheet::try_from_link(&link::best(&store::read(key)?)?)?.ok()
+    Sheet::from_link(&link::best(&store::read(key)?)?)?.ok()
 }
 
 /// Saves a student's answers. Does nothing in an iframe, whose host decides whether an attempt continues.

@@ -30,7 +30,7 @@ fn scope() -> Option<String> {
 }
 
 fn course_title(file: &[u8]) -> Option<String> {
-    json::try_parse(file).ok()?["title"].as_str().map(str::to_owned)
+    json::parse(file).ok()?["title"].as_str().map(str::to_owned)
 }
 
 /// Recomputes the scope after the page has switched to another course.

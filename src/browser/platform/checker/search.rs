@@ -68,7 +68,7 @@ pub fn for_job(job: &Job) -> Result<Box<dyn Search>, JobError> {
         Question::Rounds { seeds } => Box::new(RoundsSearch::new(&recording()?.scenario, *seeds)),
         Question::Claim(claim) => Box::new(ClaimSearch::new(recording()?, claim.clone())?),
         Question::History => {
-            Box::new(HistorySearch { judge: history_file::try_read(&job.source)?, judged: None, has_verdict: false })
+            Box::new(HistorySearch { judge: history_file::read(&job.source)?, judged: None, has_verdict: false })
         }
     })
 }
@@ -77,7 +77,7 @@ pub fn for_job(job: &Job) -> Result<Box<dyn Search>, JobError> {
 /// event) is examined at its start, as `consensus check` does.
 fn parse_recording(source: &str) -> Result<Recording, JobError> {
     if link::in_file(source) {
-        let (recording, _) = link::try_decode(source)?;
+        let (recording, _) = link::decode(source)?;
         return Ok(Recording { cursor: recording.cursor.or(Some(0)), ..recording });
     }
     Ok(Recording { cursor: Some(0), ..Recording::new(Scenario::try_from_json(source)?) })
@@ -106,9 +106,9 @@ struct ViolationSearch {
 
 impl ViolationSearch {
     fn new(recording: Recording, request: &str) -> Result<ViolationSearch, JobError> {
-        let session = Session::try_open(recording)?;
-        let CheckRequest { question, order, bounds } = CheckRequest::try_from_json(request, session.scenario())?;
-        let search = checker::Search::new(ClusterModel::try_of(origin(&session), &question)?, order, bounds);
+        let session = Session::open(recording)?;
+        let CheckRequest { question, order, bounds } = CheckRequest::from_json(request, session.scenario())?;
+        let search = checker::Search::new(ClusterModel::of(origin(&session), &question)?, order, bounds);
         Ok(ViolationSearch { session, question, search })
     }
 }
@@ -259,9 +259,9 @@ struct ValenceSearch {
 
 impl ValenceSearch {
     fn new(recording: Recording, request: &str) -> Result<ValenceSearch, JobError> {
-        let session = Session::try_open(recording)?;
-        let CheckRequest { question, bounds, .. } = CheckRequest::try_from_json(request, session.scenario())?;
-        let model = Rc::new(ClusterModel::try_of(origin(&session), &question)?);
+        let session = Session::open(recording)?;
+        let CheckRequest { question, bounds, .. } = CheckRequest::from_json(request, session.scenario())?;
+        let model = Rc::new(ClusterModel::of(origin(&session), &question)?);
         let start = model.starts()[0].clone();
         let slot = valence::decision_index(&model, &start);
         let max_states = bounds.states.min(MAX_VALENCE_STATES);
@@ -289,9 +289,9 @@ struct LookaheadSearch(lookahead::Lookahead);
 
 impl LookaheadSearch {
     fn new(recording: Recording, request: &str) -> Result<LookaheadSearch, JobError> {
-        let session = Session::try_open(recording)?;
-        let CheckRequest { question, .. } = CheckRequest::try_from_json(request, session.scenario())?;
-        Ok(LookaheadSearch(lookahead::Lookahead::try_new(session.world(), &question)?))
+        let session = Session::open(recording)?;
+        let CheckRequest { question, .. } = CheckRequest::from_json(request, session.scenario())?;
+        Ok(LookaheadSearch(lookahead::Lookahead::new(session.world(), &question)?))
     }
 }
 

@@ -13,10 +13,10 @@ use consensus_views::setup::liars::{self, NoLeaderError};
 
 /// Makes the leader Byzantine from the current event on, and plays.
 pub fn make_leader_byzantine(cx: &AppContext) {
-    if let Some(planning) = plan_run(cx, |player| liars::try_with_lying_leader(player.session())) {
+    if let Some(planning) = plan_run(cx, |player| liars::with_lying_leader(player.session())) {
         return defer(cx, planning, make_leader_byzantine);
     }
-    play_revised_run(cx, Playback::of(cx).read(|session, _| liars::try_with_lying_leader(session)));
+    play_revised_run(cx, Playback::of(cx).read(|session, _| liars::with_lying_leader(session)));
 }
 
 /// Rewinds to where the nodes became Byzantine, and plays with `audience` receiving the second twin's messages.
@@ -35,7 +35,7 @@ fn play_revised_run(cx: &AppContext, recording: Result<Recording, NoLeaderError>
         Ok(recording) => recording,
         Err(error) => return show_error(cx, error),
     };
-    if let Err(error) = Playback::of(cx).change(|player| player.try_revise(recording)) {
+    if let Err(error) = Playback::of(cx).change(|player| player.revise(recording)) {
         return show_error(cx, error);
     }
     show_run(cx);

@@ -44,12 +44,10 @@ pub fn plan_link(cx: &AppContext, text: &str, dry_run: impl Fn(&mut Player) + 's
     }
     if json::resembles(text) {
         let scenario = Scenario::try_from_json(text).ok()?;
-        return plan_for(cx, &scenario.clone(), move |player| player.try_start(&scenario).map(|()| dry_run(player)));
+        return plan_for(cx, &scenario.clone(), move |player| player.start(&scenario).map(|()| dry_run(player)));
     }
-    let (recording, _) = link::try_decode(text).ok()?;
-    plan_for(cx, &recording.scenario.clone(), move |player| {
-        player.try_open(recording.clone()).map(|()| dry_run(player))
-    })
+    let (recording, _) = link::decode(text).ok()?;
+    plan_for(cx, &recording.scenario.clone(), move |player| player.open(recording.clone()).map(|()| dry_run(player)))
 }
 
 /// Pauses the run, shows the progress of `planning`, and then calls `action`. The action is dropped if the user

@@ -134,7 +134,7 @@ fn break_rule(cx: &AppContext, variant: &'static str, event: u32) {
     recording.scenario.watch.clear();
     change_when_planned(
         cx,
-        move |player| player.try_open(recording.clone()),
+        move |player| player.open(recording.clone()),
         |cx, opened| report_error(cx, opened.map(|()| show_run(cx))),
     );
 }
@@ -179,7 +179,7 @@ pub fn restore_rule(cx: &AppContext) {
     let exceeds_fault_bound = Playback::of(cx).read(|session, _| session.world().too_many_liars().is_some());
     let is_outside_model =
         exceeds_fault_bound || Playback::of(cx).view().broken.is_some_and(|broken| broken.outside.is_some());
-    match Challenge::try_on_correct_protocol(recording) {
+    match Challenge::on_correct_protocol(recording) {
         Ok(mut scenario) => {
             scenario.title = headline::words::RESTORED.to_owned();
             let hint = if is_outside_model {

@@ -22,7 +22,7 @@ use std::rc::Rc;
 
 /// Starts a run in the playground.
 pub fn start_in_playground(cx: &AppContext, scenario: &Scenario) -> Result<(), ActionError> {
-    Playback::of(cx).change(|player| player.try_start(scenario))?;
+    Playback::of(cx).change(|player| player.start(scenario))?;
     show_run_on(cx, Screen::Run);
     if !address::embedded() {
         resume_playback(cx);
@@ -36,7 +36,7 @@ pub fn start_in_playground(cx: &AppContext, scenario: &Scenario) -> Result<(), A
 pub fn suspend_run(cx: &AppContext) {
     if matches!(cx.get::<ScreenState>().screen, Screen::Run) {
         let recording = Some(Rc::new(Playback::of(cx).read(|session, _| session.recording())));
-        let link = Playback::of(cx).query(Player::try_link).ok();
+        let link = Playback::of(cx).query(Player::link).ok();
         let playing = Playback::of(cx).playing();
         cx.update(|play: &mut PlayState| play.suspended = SuspendedRun { recording, link, playing, replaced: false });
     }
@@ -54,7 +54,7 @@ pub fn resume_suspended_run(cx: &AppContext) {
     // Reopening loses the run's branches, so do it only if the player has had another run since.
     if replaced {
         let restored = match recording {
-            Some(recording) => Playback::of(cx).change(|player| player.try_open((*recording).clone())).is_ok(),
+            Some(recording) => Playback::of(cx).change(|player| player.open((*recording).clone())).is_ok(),
             None => false,
         };
         if !restored {
@@ -86,11 +86,11 @@ pub fn open_trusted_link(cx: &AppContext, text: &str, screen: Screen) -> Result<
 fn open_recording(cx: &AppContext, text: &str) -> Result<Option<link::Notice>, ActionError> {
     if json::resembles(text) {
         let scenario = Scenario::try_from_json(text)?;
-        Playback::of(cx).change(|player| player.try_start(&scenario))?;
+        Playback::of(cx).change(|player| player.start(&scenario))?;
         return Ok(None);
     }
-    let (recording, warning) = link::try_decode(text)?;
-    Playback::of(cx).change(|player| player.try_open(recording))?;
+    let (recording, warning) = link::decode(text)?;
+    Playback::of(cx).change(|player| player.open(recording))?;
     Ok(warning)
 }
 
@@ -159,7 +159,7 @@ pub fn run_link(cx: &AppContext) -> Result<String, RecordingError> {
 /// Returns the link to the moment that `player` shows. Of `layout`, it keeps only what affects the stage.
 pub fn link_of(player: &Player, layout: Layout) -> Result<String, RecordingError> {
     let layout = Layout { perspective: layout.perspective, is_detailed: layout.is_detailed, ..Layout::default() };
-    Ok(Route { run: Some(player.try_link()?), layout, ..Route::default() }.fragment())
+    Ok(Route { run: Some(player.link()?), layout, ..Route::default() }.fragment())
 }
 
 /// Plays the run, unless the user prefers reduced motion.
@@ -179,11 +179,11 @@ pub enum Autoplay {
 /// Starts a run of `scenario`. On error, the current run is kept.
 pub fn start_scenario(cx: &AppContext, scenario: Scenario) -> Result<(), ActionError> {
     let copy = scenario.clone();
-    if let Some(planning) = plan_for(cx, &scenario, move |player| player.try_start(&copy)) {
+    if let Some(planning) = plan_for(cx, &scenario, move |player| player.start(&copy)) {
         defer(cx, planning, move |cx| start_or_report(cx, scenario.clone()));
         return Ok(());
     }
-    start_with(cx, |player| player.try_start(&scenario))
+    start_with(cx, |player| player.start(&scenario))
 }
 
 /// Starts a scenario from the settings dialog, and offers to replay the faults of the current run in it.

@@ -242,10 +242,10 @@ impl Choices {
     pub fn pictures(&self, player: &Player) -> Result<Pictures, ExportError> {
         self.with_request(player, |session, now_us, request, options| {
             if self.figure_type == FigureType::EachBeat {
-                let slides = Slides::try_of(session, now_us, request, options)?;
+                let slides = Slides::of(session, now_us, request, options)?;
                 return Ok(Pictures { svgs: slides.svgs(), advice: slides.advice().join(" ") });
             }
-            let figure = Figure::try_with(session, now_us, request, options)?;
+            let figure = Figure::with(session, now_us, request, options)?;
             let is_diagram = self.figure_type == FigureType::Spacetime;
             let advice = if is_diagram { figure.advice_beside_menu() } else { figure.advice().join(" ") };
             Ok(Pictures { svgs: vec![figure.svg()], advice })
@@ -266,7 +266,7 @@ impl Choices {
             Format::Png => png::save(&format!("{name}.png"), preview).await.ok_or(ExportError::Png)?,
             Format::Mermaid => {
                 let text = self.with_request(player, |session, now_us, request, options| {
-                    Figure::try_with(session, now_us, request, options)?.try_mermaid()
+                    Figure::with(session, now_us, request, options)?.mermaid()
                 })?;
                 download::save(&format!("{name}.mmd"), &text);
             }

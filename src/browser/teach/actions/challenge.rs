@@ -47,15 +47,15 @@ pub fn make_challenge(cx: &AppContext, key: Option<Key>) {
         .read(|session, _| Recording { cursor: Some(session.head().events().into()), ..session.recording() });
     let copy = run.clone();
     let takeover = marked_takeover(cx);
-    if let Some(planning) = plan_run(cx, move |_| challenge::try_from_run(&copy, takeover, 0)) {
+    if let Some(planning) = plan_run(cx, move |_| challenge::from_run(&copy, takeover, 0)) {
         return defer(cx, planning, move |cx| make_challenge(cx, key));
     }
     let existing = key.and_then(|key| Some((key, drafts::read(key)?)));
     let Some((key, mut draft)) = existing else {
-        let new_draft = challenge::try_from_run(&run, marked_takeover(cx), actions::drafts::random_id_suffix());
+        let new_draft = challenge::from_run(&run, marked_takeover(cx), actions::drafts::random_id_suffix());
         return report_error(cx, new_draft.map(|draft| open_draft(cx, draft)));
     };
-    if let Err(error) = challenge::try_set_run(&mut draft, &run, marked_takeover(cx)) {
+    if let Err(error) = challenge::set_run(&mut draft, &run, marked_takeover(cx)) {
         return show_error(cx, error);
     }
     edit_draft(key, None, |stored| *stored = draft);
@@ -65,10 +65,10 @@ pub fn make_challenge(cx: &AppContext, key: Option<Key>) {
 
 /// Opens the run of a challenge in the playground, at the moment at which students take over.
 pub fn open_draft_run(cx: &AppContext, key: Key, draft: &Draft) -> Result<(), ActionError> {
-    let (run, takeover) = challenge::try_run_of(draft)?;
+    let (run, takeover) = challenge::run_of(draft)?;
     let run = Recording { cursor: Some(takeover.into()), left_at_us: None, ..run };
     visit_with(cx, || {
-        Playback::of(cx).change(|player| player.try_open(run))?;
+        Playback::of(cx).change(|player| player.open(run))?;
         show_run_on(cx, Screen::Run);
         Ok(())
     })?;
@@ -89,8 +89,8 @@ pub fn mark_handed_out(file: &Source) {
 
 /// Opens a draft as a student would get it.
 pub fn try_challenge(cx: &AppContext, draft: &Draft) -> Result<(), ActionError> {
-    let text = draft.try_text()?;
+    let text = draft.text()?;
     courses::store_file(&text);
-    begin_as(cx, Rc::new(Challenge::try_from_json(&text)?), Student::try_new(words::TRIAL_ID)?);
+    begin_as(cx, Rc::new(Challenge::from_json(&text)?), Student::new(words::TRIAL_ID)?);
     Ok(())
 }

@@ -34,11 +34,11 @@ pub(super) fn drafted_assignments() -> Vec<Assignment> {
 fn parse_assignment(entry: Entry) -> Option<Assignment> {
     match entry.part {
         Part::Challenge => {
-            let challenge = Challenge::try_from_json(&entry.item.to_string()).ok()?;
+            let challenge = Challenge::from_json(&entry.item.to_string()).ok()?;
             Some(Assignment::Challenge(challenge.into()))
         }
         Part::Practice => {
-            let set = PracticeSet::try_read(&entry.item).ok()?;
+            let set = PracticeSet::read(&entry.item).ok()?;
             Some(Assignment::Practice(set.into()))
         }
         _ => None,
@@ -49,14 +49,14 @@ fn parse_assignment(entry: Entry) -> Option<Assignment> {
 pub async fn preview_course(cx: &AppContext, key: Key, destination: Destination) -> Result<(), ActionError> {
     let draft = actions::drafts::ready_to_save(key)?;
     let include_hints = false;
-    let text = StudentsCopy::try_begin(&draft.file)?.try_text(include_hints)?;
+    let text = StudentsCopy::begin(&draft.file)?.text(include_hints)?;
     show_course(cx, OpenedCourse { text, draft: Some(key) }, destination).await
 }
 
 /// Opens the handout screen for the homework of the built-in lecture plan at `address`. The homework is the plan's
 /// practice set, so that each student submits one link and gets one mark.
 pub async fn hand_out_homework(cx: &AppContext, address: &str) -> Result<(), ActionError> {
-    let plan = json::try_parse(courses::fetch(address).await?.as_bytes())?;
+    let plan = json::parse(courses::fetch(address).await?.as_bytes())?;
     let practice_set = &plan[Part::Practice.field()][0];
     open_handout_screen(cx, &practice_set.to_string()).await
 }
@@ -75,7 +75,7 @@ pub fn edit_course(cx: &AppContext, text: &str) -> Result<(), ActionError> {
 /// draft lacks, so that the lecturer's copy and the students' copy share one draft.
 fn store_course_draft(text: &str) -> Result<Key, ActionError> {
     let all_drafts = drafts::all();
-    let opened = outline::try_reopen(text, &all_drafts)?;
+    let opened = outline::reopen(text, &all_drafts)?;
     let Some((key, merged)) = outline::find_existing_draft(&opened, &all_drafts) else {
         return Ok(drafts::add(opened));
     };
@@ -86,9 +86,9 @@ fn store_course_draft(text: &str) -> Result<Key, ActionError> {
 /// Opens the editor with a copy of the challenge, lesson or course at `address`.
 pub async fn edit_copy(cx: &AppContext, address: &str) -> Result<(), ActionError> {
     let text = courses::fetch(address).await?;
-    let Draft { kind, file, .. } = Draft::try_from_file(&text)?;
+    let Draft { kind, file, .. } = Draft::from_file(&text)?;
     match kind {
-        Kind::Challenge => open_draft(cx, challenge::try_from_shipped(&text, random_id_suffix())?),
+        Kind::Challenge => open_draft(cx, challenge::from_shipped(&text, random_id_suffix())?),
         Kind::Lesson => open_draft(cx, Draft::new(kind, lesson::copy(file, dom::random_seed()))),
         _ => edit_course(cx, &courses::fetch_inlined(address).await?)?,
     }

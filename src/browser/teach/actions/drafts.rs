@@ -28,7 +28,7 @@ pub(super) fn random_id_suffix() -> u16 {
 pub(super) fn ready_to_save(key: Key) -> Result<Draft, ActionError> {
     let draft = drafts::read(key).ok_or(ActionError::DraftNotStored)?;
     if draft.kind != Kind::Course {
-        authoring::try_saved(&draft)?;
+        authoring::saved(&draft)?;
         return Ok(draft);
     }
     let mut outline = Outline::read(&draft);
@@ -44,7 +44,7 @@ pub(super) fn ready_to_save(key: Key) -> Result<Draft, ActionError> {
     // An `Offer` describes an available file, and an entry whose JSON is a string refers to a file by name.
     let to_offer = |entry: &Entry| entry.item.as_str().map(|name| Offer::new(entry.part, name, name, ""));
     let available: Vec<_> = outline.entries().filter_map(to_offer).collect();
-    Ok(outline.try_finish(&draft, &available)?)
+    Ok(outline.finish(&draft, &available)?)
 }
 
 /// Stores a draft, unless one with the same content exists, and opens its editor.
@@ -59,7 +59,7 @@ pub fn download_lecturer_copy(key: Key) -> Result<(String, String), ActionError>
     let has_solution = |entry: &Entry| entry.to_draft().is_some_and(|item| item.kind == Kind::Challenge);
     let suffix = if Outline::read(&draft).entries().any(has_solution) { "-with-solutions.json" } else { ".json" };
     let name = draft.file_name().replace(".json", suffix);
-    let text = draft.try_text()?;
+    let text = draft.text()?;
     save(&name, &text);
     Ok((name, text))
 }
@@ -70,7 +70,7 @@ pub async fn hand_out_draft(cx: &AppContext, key: Key) -> Result<(), ActionError
     let draft = ready_to_save(key)?;
     if draft.kind == Kind::Challenge {
         // Only the validation is needed here.
-        Review::try_begin(&draft)?;
+        Review::begin(&draft)?;
     }
     let (file_name, text) = download_lecturer_copy(key)?;
     show_handout(cx, &text, Some(SavedDraft { key, file_name }), challenge::gives_hints(&draft)).await
@@ -102,7 +102,7 @@ async fn show_handout(
     draft: Option<SavedDraft>,
     hints_by_default: bool,
 ) -> Result<(), ActionError> {
-    let file = json::try_parse(text.as_bytes())?;
+    let file = json::parse(text.as_bytes())?;
     let source = open_for_marking(text).await?;
     visit_screen(cx, Screen::Handout(Rc::new(Material { file, source, draft, hints_by_default })));
     Ok(())

@@ -51,7 +51,7 @@ const ZIP_SIGNATURE: &[u8] = b"PK";
 async fn extract_json(bytes: &[u8]) -> Result<Option<String>, ActionError> {
     let is_html = bytes.get(..HTML_SIGNATURE.len()).is_some_and(|start| start.eq_ignore_ascii_case(HTML_SIGNATURE));
     if !is_html && !bytes.starts_with(ZIP_SIGNATURE) {
-        return Ok(input::try_text(bytes).ok().filter(|text| json::resembles(text)).map(|text| text.into_owned()));
+        return Ok(input::text(bytes).ok().filter(|text| json::resembles(text)).map(|text| text.into_owned()));
     }
     let Some(text) = single_file::course_in(bytes).await? else {
         // A ZIP file may be a spreadsheet, for which a later step has a better error message.
@@ -64,8 +64,8 @@ async fn extract_json(bytes: &[u8]) -> Result<Option<String>, ActionError> {
 /// and no draft of its own. Otherwise returns `text`.
 fn unwrap_single_item(text: String) -> Result<String, ActionError> {
     let all_drafts = drafts::all();
-    let file = json::try_parse(text.as_bytes())?;
-    let course = outline::try_reopen(&text, &all_drafts)?;
+    let file = json::parse(text.as_bytes())?;
+    let course = outline::reopen(&text, &all_drafts)?;
     let items: Vec<_> = Part::ALL.into_iter().flat_map(|part| part.items(&file)).collect();
     let [item] = items[..] else { return Ok(text) };
 
@@ -76,7 +76,7 @@ fn unwrap_single_item(text: String) -> Result<String, ActionError> {
 /// Returns the draft from which the handout of a challenge was made. The draft may have changed since.
 fn source_draft(handout: &str) -> Option<Key> {
     let all_drafts = drafts::all();
-    let outline = Outline::read(&outline::try_reopen(handout, &all_drafts).ok()?);
+    let outline = Outline::read(&outline::reopen(handout, &all_drafts).ok()?);
     let entry = outline.entries().next()?;
     if entry.draft.is_some() {
         return entry.draft;
@@ -106,8 +106,8 @@ fn marking_candidates(course: &courses::Course) -> Vec<Assignment> {
 /// available for marking instead.
 pub async fn open_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
     let Some(text) = extract_json(bytes).await? else { return open_course_file(cx, bytes).await };
-    input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
-    let file = json::try_parse(text.as_bytes())?;
+    input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
+    let file = json::parse(text.as_bytes())?;
     // `part` is the kind of course item in the file, or `None` if the file is not a single item.
     let part = Part::of(&file);
     match part {
@@ -157,7 +157,7 @@ async fn continue_marking(cx: &AppContext, screen: &Screen, source: &Source) -> 
 }
 
 fn open_in_editor(cx: &AppContext, text: &str) -> Result<(), ActionError> {
-    let draft = Draft::try_from_file(text)?;
+    let draft = Draft::from_file(text)?;
     if draft.kind == Kind::Course {
         return edit_course(cx, text);
     }
@@ -170,7 +170,7 @@ async fn open_submissions(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionErr
     if address::is_students_copy() {
         return Err(ActionError::MarkingInStudentsCopy);
     }
-    let table = Table::try_read(bytes)?;
+    let table = Table::read(bytes)?;
     // If the course fails to load, challenges opened from files are enough for marking.
     let course = courses::with_site_edits(load_course(cx).await.unwrap_or_default()).await;
     let mut class = Class::of(table, &marking_candidates(&course));
@@ -181,7 +181,7 @@ async fn open_submissions(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionErr
 
 /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or a table of students' submissions.
 pub async fn open_course_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
-    let text = input::try_text(bytes)?;
+    let text = input::text(bytes)?;
     set_notice(cx, None);
     if !json::resembles(&text) {
         return open_submissions(cx, bytes).await;
@@ -195,7 +195,7 @@ pub async fn open_course_file(cx: &AppContext, bytes: &[u8]) -> Result<(), Actio
 
 /// Opens a collection as a course, or as a slide deck if it contains only scenarios.
 async fn open_collection(cx: &AppContext, text: &str) -> Result<(), ActionError> {
-    let file = json::try_parse(text.as_bytes())?;
+    let file = json::parse(text.as_bytes())?;
     let is_course = Part::ALL.iter().any(|part| *part != Part::Scenario && file.get(part.field()).is_some());
     if is_course {
         let opened = OpenedCourse { text: text.to_owned(), draft: None };
@@ -221,7 +221,7 @@ fn import_progress(cx: &AppContext, text: &str) -> Result<(), ActionError> {
 
 /// Opens a lesson, a challenge or a practice set and returns `None`. Any other document is returned unopened.
 pub fn open_if_activity(cx: &AppContext, text: &str) -> Result<Option<Document>, ActionError> {
-    if json::try_parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
+    if json::parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
         visit_with(cx, || open_practice_set(cx, text).unwrap_or(Ok(())))?;
         return Ok(None);
     }

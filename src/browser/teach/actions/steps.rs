@@ -25,11 +25,11 @@ use std::rc::Rc;
 
 /// Opens a dialog with suggested questions about the current event, or shows why a lesson cannot use this run.
 pub fn ask_here(cx: &AppContext) {
-    if let Some(planning) = plan_run(cx, |player| Offer::try_at(player.session(), player.shown())) {
+    if let Some(planning) = plan_run(cx, |player| Offer::at(player.session(), player.shown())) {
         return defer(cx, planning, ask_here);
     }
     Playback::of(cx).pause();
-    let offer = match Playback::of(cx).read(Offer::try_at) {
+    let offer = match Playback::of(cx).read(Offer::at) {
         Ok(offer) => offer,
         Err(error) => return show_error(cx, error),
     };
@@ -37,7 +37,7 @@ pub fn ask_here(cx: &AppContext) {
     // the lecturer's. Show the run and the event that students will see.
     if let Some(recording) = offer.realigned.clone() {
         let open = || {
-            Playback::of(cx).change(|player| player.try_open(recording))?;
+            Playback::of(cx).change(|player| player.open(recording))?;
             show_run(cx);
             Ok(())
         };
@@ -54,11 +54,11 @@ pub fn ask_here(cx: &AppContext) {
 
 /// Adds a slide that begins at the current moment.
 pub fn add_slide(cx: &AppContext) {
-    if let Some(planning) = plan_run(cx, |player| slide::try_new(player.session(), player.shown())) {
+    if let Some(planning) = plan_run(cx, |player| slide::new(player.session(), player.shown())) {
         return defer(cx, planning, add_slide);
     }
     Playback::of(cx).pause();
-    let slide = Playback::of(cx).read(slide::try_new);
+    let slide = Playback::of(cx).read(slide::new);
     report_error(cx, slide.map(|slide| add_part(cx, Kind::Slides, drafts::latest(Kind::Slides), slide)));
 }
 
@@ -79,7 +79,7 @@ pub fn add_part(cx: &AppContext, kind: Kind, draft: Option<Key>, part: Value) {
 /// Reorders the steps or slides of a draft. `order` lists their indices; those not listed are removed.
 pub fn arrange_parts(key: Key, order: &[usize]) -> Result<(), LessonStepError> {
     let Some(Draft { kind, file, .. }) = drafts::read(key) else { return Ok(()) };
-    let file = if kind == Kind::Lesson { lesson::try_arranged(&file, order)? } else { slide::arranged(&file, order) };
+    let file = if kind == Kind::Lesson { lesson::arranged(&file, order)? } else { slide::arranged(&file, order) };
     edit_draft(key, None, |draft| draft.file = file);
     Ok(())
 }
@@ -91,7 +91,7 @@ pub async fn show_part(cx: &AppContext, key: Key, index: usize) -> Result<(), Ac
     if let Some(message) = find_error(&draft.file) {
         return Err(ActionError::DraftText { message });
     }
-    let text = draft.try_text()?;
+    let text = draft.text()?;
     // Make this the most recent draft: if several share a name, the link back to the editor picks that one.
     drafts::move_to_front(key);
     if draft.kind == Kind::Lesson {

@@ -130,7 +130,7 @@ fn section(context: &EditContext, part: Part, filter: &str) -> Option<Html> {
 /// Adds the contents of a file to the course, or shows the error at the top of the page.
 fn add_file(context: &EditContext, text: &str) {
     let mut result = Ok(());
-    context.change(None, |outline| result = outline.try_add_file(text));
+    context.change(None, |outline| result = outline.add_file(text));
     set_notice(&context.cx, None);
     if let Err(error) = result {
         dom::scroll_to_top();

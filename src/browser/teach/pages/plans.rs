@@ -49,7 +49,7 @@ pub fn Plans(PlansProps { page }: &PlansProps) -> Html {
 async fn load_page(cx: &AppContext, page: &Page) -> Result<Html, LoadError> {
     let (Page::Plan(name) | Page::Print(name)) = page else {
         let index = courses::fetch(&courses::plan("index")).await?;
-        return Ok(plan_list(&json::try_parse(index.as_bytes())?));
+        return Ok(plan_list(&json::parse(index.as_bytes())?));
     };
     // An empty name refers to the current course.
     let course = if name.is_empty() { courses::load().await } else { courses::load_from(&courses::plan(name)).await }?;

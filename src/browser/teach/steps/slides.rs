@@ -52,7 +52,7 @@ pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html
     let key = *draft;
     let entry = slide::slides(file).get(*index).unwrap_or(&Value::Null);
     let link = SlideFile::read(entry).link;
-    let outline = use_memo(link.clone(), |_| Outline::try_of(entry).map(Rc::new));
+    let outline = use_memo(link.clone(), |_| Outline::of(entry).map(Rc::new));
     let edit_error = use_state(|| None);
     let replace = Callback::from({
         let json_pointer = format!("/scenarios/{index}");
@@ -69,7 +69,7 @@ pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html
         // The entry is a bare run. It must be converted to a slide with a caption before it can have stops.
         _ if link.is_none() => {
             let entry = entry.clone();
-            let onclick = replace.reform(move |_| slide::try_with_caption(&entry));
+            let onclick = replace.reform(move |_| slide::with_caption(&entry));
             html! { <button type="button" class="tool" {onclick}>{ words::GIVE_CAPTION }</button> }
         }
         Err(error) => html! { <p class="alarm">{ error.to_string() }</p> },
@@ -130,7 +130,7 @@ fn range_menus(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide) -> 
     let labels = |points: &[Point]| points.iter().map(|point| point.label.clone()).collect::<Vec<_>>();
     let begin = replace.reform({
         let (outline, slide) = (outline.clone(), slide.clone());
-        move |index: usize| slide::try_beginning_at(&slide, outline.beginnings[index].event)
+        move |index: usize| slide::beginning_at(&slide, outline.beginnings[index].event)
     });
     let end = replace.reform({
         let (outline, slide) = (outline.clone(), slide.clone());

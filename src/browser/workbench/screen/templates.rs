@@ -64,7 +64,7 @@ pub fn dialog(cx: &AppContext, bench: &Workbench) -> Html {
     for version in earlier {
         versions.push(version_card(&words::version(version.at), version.code));
     }
-    let open = cx.handler(|cx, bytes: Vec<u8>| load_code(cx, submission::try_code(&bytes), Trust::Untrusted));
+    let open = cx.handler(|cx, bytes: Vec<u8>| load_code(cx, submission::code(&bytes), Trust::Untrusted));
 
     let starter_trust = if task.is_built_in { Trust::Trusted } else { Trust::Untrusted };
     let (starter_title, starter_description) = words::STARTER;

@@ -18,7 +18,7 @@ fn scenario(protocol: &str, nodes: u8, seed: u64, proposals: &[&str], events: u3
             "script": [{}], "stop": {{"events": {events}}}}}"#,
         script.join(", ")
     );
-    Scenario::from_json(&json).expect("a scenario")
+    Scenario::try_from_json(&json).expect("a scenario")
 }
 
 fn run(protocol: &str, nodes: u8, seed: u64, proposals: &[&str], events: u32) -> Session {
@@ -100,7 +100,8 @@ fn replicated_protocols_are_driven_into_endless_elections() {
 fn a_seek_finds_the_same_run() {
     for (protocol, nodes, events) in [("paxos", 3, 1500), ("paxos", 5, 1500), ("vr", 3, 300)] {
         let straight = run(protocol, nodes, 7, &["red", "blue"], events);
-        let mut with_seeks = Session::new(scenario(protocol, nodes, 7, &["red", "blue"], events)).expect("a session");
+        let mut with_seeks =
+            Session::try_new(scenario(protocol, nodes, 7, &["red", "blue"], events)).expect("a session");
         for event in [events * 3 / 5, 20, events - 100, events / 2 + 1, events / 2] {
             with_seeks.seek(event);
             assert_eq!(with_seeks.world().events(), event);
@@ -115,7 +116,7 @@ fn a_seek_finds_the_same_run() {
 fn without_the_adversary_the_same_proposals_are_decided() {
     let mut fair = scenario("paxos", 3, 1, &["red", "blue"], 24_000);
     fair.network.scheduler = consensus_simulation::scenario::Scheduler::Random;
-    let mut session = Session::new(fair).expect("a session");
+    let mut session = Session::try_new(fair).expect("a session");
     session.run();
     assert!(decided(&session));
 }
@@ -123,12 +124,12 @@ fn without_the_adversary_the_same_proposals_are_decided() {
 /// The page, a link, the command line and the JavaScript `Run` all open a session: each must play the same run.
 #[test]
 fn every_way_into_a_session_plays_the_same_run() {
-    let shipped = library::shipped("paxos-adversary").expect("a shipped scenario").scenario().expect("a scenario");
+    let shipped = library::shipped("paxos-adversary").expect("a shipped scenario").try_scenario().expect("a scenario");
     let opened = Session::open(Recording::new(shipped.clone())).expect("a session");
     assert_eq!(opened.world().events(), 12_000);
     assert!(deliveries(&opened).0 > 5_000, "deliveries go on to the end of the run");
 
-    let mut stepped = Session::new(shipped.clone()).expect("a session");
+    let mut stepped = Session::try_new(shipped.clone()).expect("a session");
     while stepped.step() {}
     assert_eq!(stepped.report().json(), opened.report().json());
 
@@ -144,7 +145,7 @@ fn every_way_into_a_session_plays_the_same_run() {
 /// A recording stores the user's actions but not the adversary's choices, so its link is short.
 #[test]
 fn a_link_holds_interventions_and_no_picks() {
-    let mut session = Session::new(scenario("paxos", 3, 7, &["red", "blue"], 1500)).expect("a session");
+    let mut session = Session::try_new(scenario("paxos", 3, 7, &["red", "blue"], 1500)).expect("a session");
     session.seek(700);
     assert!(session.perform(Verb::Crash { node: NodeId(2) }));
     assert!(!session.perform(Verb::Crash { node: NodeId(2) }), "an action without effect leaves the plan as it is");
@@ -153,7 +154,7 @@ fn a_link_holds_interventions_and_no_picks() {
     while session.world().events() < 1200 && session.step() {}
     assert_eq!(session.recording().interventions.len(), 2);
 
-    let link = link::encode(&session.recording()).expect("a link");
+    let link = link::try_encode(&session.recording()).expect("a link");
     assert!(link.len() < 400, "{} characters", link.len());
     let opened = Session::open(link::decode(&link).expect("a recording").0).expect("a session");
     assert_eq!(opened.report().json(), session.report().json());
@@ -168,7 +169,7 @@ fn a_link_holds_interventions_and_no_picks() {
 /// The explanation of a stall says that the run waits for the adversary, and not for the user.
 #[test]
 fn the_diagnosis_names_the_adversary() {
-    let mut session = Session::new(scenario("paxos", 3, 7, &["red", "blue"], 1500)).expect("a session");
+    let mut session = Session::try_new(scenario("paxos", 3, 7, &["red", "blue"], 1500)).expect("a session");
     session.seek(40);
     let why = session.diagnosis().map(|diagnosis| diagnosis.why).unwrap_or_default();
     assert!(why.contains("waits for the adversary"), "{why}");

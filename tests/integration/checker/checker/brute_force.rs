@@ -17,7 +17,7 @@ const MANUAL: &str = r#"{"model": "asynchronous", "min_ms": 1, "scheduler": "man
 const PLAIN_RAFT: &str = r#"{"pre_vote": false, "check_quorum": false, "no_op": false}"#;
 
 fn scenario(protocol: &str, variant: &str, network: &str, settings: &str, nodes: u8, script: &str) -> Scenario {
-    Scenario::from_json(format!(
+    Scenario::try_from_json(format!(
         r#"{{"version": 1, "title": "", "protocol": "{protocol}", "variant": "{variant}", "nodes": {nodes}, "seed": 1,
             "settings": {settings}, "network": {network}, "disk": {{"min_us": 0, "max_us": 0}}, "script": [{script}],
             "stop": {{"at_ms": 60000, "events": 3000, "quiescent": true}}}}"#
@@ -77,7 +77,7 @@ fn depth_first_counterexamples_of_rounds_run() {
     for variant in ["one-round-less", "own-only"] {
         let scenario = scenario("floodset", variant, SYNCHRONOUS, r#"{"f": 1}"#, 3, TWO_PROPOSALS);
         let question = question(&scenario, &["Agreement"], 1, &[("Round", 3)], None);
-        let answer = answer::ask(&scenario, &question, Order::Depth, Bounds::NONE, 1).expect("an answer");
+        let answer = answer::try_ask(&scenario, &question, Order::Depth, Bounds::NONE, 1).expect("an answer");
         assert!(answer.counterexample.as_ref().is_some_and(|found| found.run.is_ok()), "{}", answer.text());
     }
 }
@@ -395,7 +395,8 @@ fn a_bound_before_a_goal_is_reported() {
         Bounds { depth: 5, ..Bounds::NONE },
         Bounds { bytes: 60_000, ..Bounds::NONE },
     ] {
-        let error = answer::ask(&scenario, &question, Order::Breadth, bounds, 1).expect_err("too little");
+        let error =
+            answer::try_ask(&scenario, &question, Order::Breadth, bounds, 1).expect_err("too little").to_string();
         assert!(error.contains("was reached before"), "{bounds:?}: {error}");
     }
 }

@@ -107,7 +107,7 @@ fn scenario(case: &Case, variant: &str) -> Scenario {
     let steps = case.proposals.iter();
     let steps = steps.map(|(node, value)| format!(r#"{{"do": "propose", "node": {node}, "value": "{value}"}}"#));
     let script = steps.collect::<Vec<_>>().join(", ");
-    Scenario::from_json(format!(
+    Scenario::try_from_json(format!(
         r#"{{"version": 1, "title": "", "protocol": "{protocol}", "variant": "{variant}", "nodes": 3, "seed": {seed},
             "settings": {settings}, "network": {network}, "script": [{script}],
             "stop": {{"at_ms": 60000, "events": 3000, "quiescent": true}}}}"#
@@ -152,7 +152,7 @@ fn counterexample_run(session: &Session, case: &Case, scenario: &Scenario) -> Co
     let answer = ask(session, &question(case, scenario), Bounds::NONE);
     let found = answer.counterexample.as_ref().unwrap_or_else(|| panic!("{}", answer.text()));
     let run = found.run.as_ref().unwrap_or_else(|error| panic!("{error}: {}", answer.text()));
-    let link = link::encode(&run.recording()).expect("a link");
+    let link = link::try_encode(&run.recording()).expect("a link");
     let (recording, notice) = link::decode(&link).expect("a recording");
     assert_eq!(notice, None);
     let opened = Session::open(recording).expect("a session");
@@ -170,7 +170,8 @@ fn a_counterexample_continues_the_run() {
         let scenario = scenario(case, case.variant);
         let Some(file) = counterexample_run(&session_at(&scenario, case.at), case, &scenario).file else { continue };
         files += 1;
-        let mut session = Session::new(Scenario::from_json(file.to_json()).expect("a file")).expect("a session");
+        let mut session =
+            Session::try_new(Scenario::try_from_json(file.to_json()).expect("a file")).expect("a session");
         session.run();
         assert!(last_event_violates(&session, case.property), "{}: the file ends as the link does", case.variant);
     }

@@ -15,7 +15,7 @@ fn ask_within(variant: &str, goals: &[&str], bounds: Bounds) -> Result<Answer, A
         "settings": {"pre_vote": false, "check_quorum": false, "no_op": false},
         "network": {"model": "asynchronous", "scheduler": "manual"},
         "script": [{"do": "propose", "node": 0, "value": "x"}], "stop": {"quiescent": true}}"#;
-    let scenario = Scenario::from_json(text.replace("VARIANT", variant)).expect("a scenario");
+    let scenario = Scenario::try_from_json(text.replace("VARIANT", variant)).expect("a scenario");
     let mut question = Question { only: vec![Name::LeaderCompleteness], ..Question::default() };
     question.bounds.timeouts = 2;
     question.bounds.timeouts_of[1] = Some(0);

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use test_support::effort::TestEffort;
 
 fn shipped(name: &str) -> Scenario {
-    Scenario::from_json(library::shipped(name).expect("a shipped scenario").json).expect("a scenario")
+    Scenario::try_from_json(library::shipped(name).expect("a shipped scenario").json).expect("a scenario")
 }
 
 fn scenario(protocol: &str, network: Value, proposals: &[(u8, &str)], overrides: Value) -> Scenario {
@@ -22,7 +22,7 @@ fn scenario(protocol: &str, network: Value, proposals: &[(u8, &str)], overrides:
     for (name, value) in overrides.as_object().expect("an object") {
         file[name] = value.clone();
     }
-    Scenario::from_json(file.to_string()).expect("a scenario")
+    Scenario::try_from_json(file.to_string()).expect("a scenario")
 }
 
 /// Returns the report at event `event` of a recording.
@@ -110,7 +110,7 @@ fn a_univalent_state_is_labelled_with_its_value() {
         (at["word"].as_str(), at["says"].as_str()),
         (Some("red-valent"), Some("within the bounds only red can be decided any more"))
     );
-    let mut session = Session::new(one).expect("a session");
+    let mut session = Session::try_new(one).expect("a session");
     session.run();
     let end = report(&session.recording(), session.world().events());
     assert_eq!((end["word"].as_str(), end["says"].as_str()), (Some("red-valent"), Some("red is decided")));
@@ -143,7 +143,7 @@ fn one_slot_of_a_log_has_a_valence() {
 
 #[test]
 fn a_broadcast_has_no_valence() {
-    let session = Session::new(shipped("fifo-two-orders")).expect("a session");
+    let session = Session::try_new(shipped("fifo-two-orders")).expect("a session");
     assert!(Lookahead::new(session.world(), &Question::default()).is_err());
 }
 
@@ -153,7 +153,7 @@ fn the_adversary_only_delays_ben_or() {
     let scenario = scenario("ben-or", json!({ "model": "asynchronous" }), &[(0, "0"), (1, "1"), (2, "1")], json!({}));
     let sum = |scheduler| {
         let mut coins = DecisionRounds::new(&scenario, scheduler, 60);
-        while coins.toss().expect("a run") {}
+        while coins.run_next_seed().expect("a run") {}
         let (rounds, undecided) = coins.counts();
         println!("{scheduler:?}: {rounds:?}, {undecided} undecided");
         assert_eq!((rounds.iter().sum::<u32>() + undecided, undecided), (60, 0));

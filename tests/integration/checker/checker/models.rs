@@ -88,13 +88,14 @@ fn threads_and_slices_change_nothing() {
 fn a_cluster_is_searched_alike_on_threads() {
     for (name, violated) in [("paxos-one-value", false), ("raft-first-run", false), ("bugs/paxos-any-value", true)] {
         let file = std::fs::read(format!("../../www/scenarios/{name}.json")).expect("a shipped scenario");
-        let scenario = Scenario::from_json(&file).expect("a scenario");
+        let scenario = Scenario::try_from_json(&file).expect("a scenario");
         let question = Question::default();
         let bounds = Bounds { states: 20_000, ..Bounds::NONE };
         let found = |threads| {
-            let answer = answer::ask(&scenario, &question, Order::Breadth, bounds, threads).expect("an answer");
+            let answer = answer::try_ask(&scenario, &question, Order::Breadth, bounds, threads).expect("an answer");
             let trace = answer.counterexample.as_ref().map(|found| &found.trace);
-            let words = trace.map(|trace| trace.iter().map(|trace_step| answer.words(trace_step)).collect::<Vec<_>>());
+            let words =
+                trace.map(|trace| trace.iter().map(|trace_step| answer.describe_step(trace_step)).collect::<Vec<_>>());
             (counts(answer.progress), answer.progress.ended, words)
         };
         let single_threaded = found(1);

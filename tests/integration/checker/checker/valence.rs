@@ -15,7 +15,7 @@ fn model(protocol: &str, nodes: u8, proposals: &[&str], timeouts: u8) -> Cluster
             "script": [{}], "stop": {{"events": 100}}}}"#,
         script.join(", ")
     );
-    let scenario = Scenario::from_json(&json).expect("a scenario");
+    let scenario = Scenario::try_from_json(&json).expect("a scenario");
     let bounds = ClusterBounds { timeouts, ..ClusterBounds::default() };
     ClusterModel::of_scenario(&scenario, &Question { bounds, ..Question::default() }).expect("a space")
 }

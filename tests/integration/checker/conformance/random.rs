@@ -24,7 +24,7 @@ pub fn is_within_scope(scenario: &Scenario) -> bool {
 
 /// Returns the world before the first event of `scenario`.
 pub fn start(scenario: &Scenario) -> World {
-    Session::start(Recording::new(scenario.clone())).expect("a valid scenario")
+    Session::initial_world(Recording::new(scenario.clone())).expect("a valid scenario")
 }
 
 /// Returns the swarm's scenarios for `protocol` that are within scope, by ascending seed.

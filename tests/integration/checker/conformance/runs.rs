@@ -63,7 +63,7 @@ fn a_thousand_random_runs_conform_and_need_every_widening() {
 
 #[test]
 fn shipped_scenarios_conform() {
-    let scenarios = library::all().map(|shipped| shipped.scenario().expect("a valid scenario"));
+    let scenarios = library::all().map(|shipped| shipped.try_scenario().expect("a valid scenario"));
     let scenarios = scenarios.filter(|scenario| PROTOCOLS.contains(&scenario.protocol.id));
     let mut checked = 0;
     for mut scenario in scenarios.filter(|scenario| scenario.variant == "correct" && is_within_scope(scenario)) {
@@ -113,7 +113,7 @@ fn the_scenarios_of_unsafe_variants_are_rejected() {
         for variant in registry::find(protocol).expect("a protocol").variants {
             let name = format!("{protocol} {}", variant.id);
             let scenario =
-                library::bug(protocol, variant.id).expect("a scenario").scenario().expect("a valid scenario");
+                library::bug(protocol, variant.id).expect("a scenario").try_scenario().expect("a valid scenario");
             match expected(protocol, variant.id) {
                 Expected::Outside => {
                     assert!(!is_within_scope(&scenario), "{name}");
@@ -194,7 +194,7 @@ fn the_runs_of_a_typed_position_conform() {
         let answer = answer(&Position::read(text).unwrap(), Effort::Full);
         let proofs = answer.findings.iter().chain(&answer.remarks).filter_map(|finding| finding.proof.as_ref());
         for run in proofs.map(|proof| &proof.run).chain([answer.witness.as_ref().unwrap()]) {
-            assert_eq!(verdict(&Scenario::from_json(&run.scenario).unwrap()), Ok(()), "{}", run.scenario);
+            assert_eq!(verdict(&Scenario::try_from_json(&run.scenario).unwrap()), Ok(()), "{}", run.scenario);
         }
     }
 }

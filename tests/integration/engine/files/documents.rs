@@ -6,7 +6,7 @@ use consensus_engine::learning::Document;
 use consensus_engine::scenario::{Scenario, bounds, json};
 
 fn document(bytes: &[u8]) -> Result<Document, String> {
-    Document::from_json(&input::text(bytes)?)
+    Document::from_json(&input::text(bytes).map_err(|error| error.to_string())?).map_err(|error| error.to_string())
 }
 
 #[test]
@@ -19,7 +19,7 @@ fn unambiguous_spellings_are_accepted() {
         "script": [{"at_ms": 1e3, "do": "Crash", "node": "Leader"}, {"do": "SKEW", "node": "n2", "by_ms": -5.0},
                    {"do": "drop", "match": {"kind": "accept"}, "count": "All"}, {"do": "propose", "node": 0.0, "value": "Red 5.0"}],
         "stop": {"at_ms": 2000.00}}"#;
-    assert_eq!(Scenario::from_json(typed), Ok(Scenario::from_json(exact).unwrap()));
+    assert_eq!(Scenario::try_from_json(typed), Ok(Scenario::try_from_json(exact).unwrap()));
 }
 
 #[test]
@@ -29,8 +29,8 @@ fn a_number_that_a_double_cannot_hold_is_not_rounded() {
 
 #[test]
 fn a_syntax_error_is_reported_with_its_location() {
-    let comment = Scenario::from_json(case("scenario-comment.json")).unwrap_err();
-    assert_eq!(comment, "not JSON: a comment at line 1 column 48; JSON allows no comments, so remove it");
+    let comment = Scenario::try_from_json(case("scenario-comment.json")).unwrap_err();
+    assert_eq!(comment.to_string(), "not JSON: a comment at line 1 column 48; JSON allows no comments, so remove it");
     let comma = document(&case("page-trailing-comma.json")).unwrap_err();
     assert!(comma.starts_with("not JSON: a trailing comma before the bracket at line 3 column"), "{comma}");
     for (text, start) in [
@@ -47,7 +47,7 @@ fn a_syntax_error_is_reported_with_its_location() {
         ("{\"a\": [1,\n2", "the text ends at line 2"),
         ("{\"a\": 1\n\"b\": 2}", "expected `,` or `}` at line 2 column 1"),
     ] {
-        let error = json::parse(text.as_bytes()).unwrap_err();
+        let error = json::parse(text.as_bytes()).unwrap_err().to_string();
         assert!(error.starts_with(&format!("not JSON: {start}")), "{text}: {error}");
     }
 }

@@ -69,7 +69,7 @@ fn text_survives_each_encoding_and_mutated_bytes_give_plain_text_or_an_error() {
                 assert!(!text.contains(['\r', '\0']) && !text.starts_with('\u{feff}'), "{text:?}");
                 assert_eq!(input::text(text.as_bytes()), Ok(text.clone()));
             }
-            Err(message) => assert_single_line(&message),
+            Err(message) => assert_single_line(&message.to_string()),
         }
     });
 }
@@ -102,8 +102,10 @@ fn mutated_v1_links_are_decoded_or_rejected() {
         let payload = choose(random, &payloads);
         let changed = mutate(random, &payload[..payload.len() - 4], &["", "\0", "\u{1}", "\u{2}", "\u{11}", "\u{7ff}"]);
         match link::decode(&link_with_checksum("#v1.", &changed)) {
-            Ok((recording, _)) => assert_eq!(link::decode(&link::encode(&recording).unwrap()).unwrap().0, recording),
-            Err(message) => assert_single_line(&message),
+            Ok((recording, _)) => {
+                assert_eq!(link::decode(&link::try_encode(&recording).unwrap()).unwrap().0, recording)
+            }
+            Err(message) => assert_single_line(&message.to_string()),
         }
     });
 }
@@ -175,7 +177,7 @@ fn any_table_is_marked_and_exported_or_rejected() {
         let text = random_text(random, &pieces, 16);
         let table = match Table::read(text.as_bytes()) {
             Ok(table) => table,
-            Err(message) => return assert_single_line(&message),
+            Err(message) => return assert_single_line(&message.to_string()),
         };
         table.notices.iter().chain(table.rows.iter().map(|row| &row.name)).for_each(|text| assert_single_line(text));
         assert!(table.rows.is_sorted_by(|previous, next| previous.line < next.line), "{text:?}");
@@ -208,8 +210,8 @@ fn the_json_parser_agrees_with_a_strict_parser_or_reports_an_error() {
             (Ok(ours), Ok(strict)) => assert_eq!(doubles(ours), doubles(strict)),
             (Ok(_), Err(_)) => assert!(input::text(&bytes).unwrap().as_bytes() != bytes),
             (Err(message), strict) => {
-                assert_single_line(&message);
-                assert!(strict.is_err() || message.contains("given twice"), "{message}");
+                assert_single_line(&message.to_string());
+                assert!(strict.is_err() || message.to_string().contains("given twice"), "{message}");
             }
         }
     });
@@ -230,7 +232,7 @@ fn progress_is_read_back_and_nothing_else_is_taken_for_it() {
                 assert!(read.lessons.iter().chain(&read.challenges).all(|id| changed.contains(id)), "{changed}");
             }
             Ok(other) => panic!("{changed} is taken for {other:?}"),
-            Err(message) => assert_single_line(&message),
+            Err(message) => assert_single_line(&message.to_string()),
         }
     });
 }

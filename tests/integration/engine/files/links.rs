@@ -77,7 +77,7 @@ fn a_link_ends_where_its_alphabet_ends() {
 #[test]
 fn a_link_with_a_missing_line_is_reported_as_damaged() {
     let without_a_line = format!("{}\n{}", &RUN[..100], &RUN[172..]);
-    assert!(link::decode(&without_a_line).unwrap_err().starts_with("the link is damaged"));
+    assert!(link::decode(&without_a_line).unwrap_err().to_string().starts_with("the link is damaged"));
 }
 
 #[test]

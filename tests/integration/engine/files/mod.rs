@@ -27,7 +27,7 @@ fn challenge(id: &str) -> Challenge {
 
 /// Returns the link of a challenge's reference solution.
 fn solution(id: &str) -> String {
-    link::encode(&challenge(id).solved().unwrap()).unwrap()
+    link::try_encode(&challenge(id).solved().unwrap()).unwrap()
 }
 
 /// The URL fragment, including `#`, of a run that solves the challenge "Unseat a leader".

@@ -50,10 +50,10 @@ fn real_exports_are_marked_correctly() {
 fn a_file_without_submissions_is_rejected() {
     let read_error = |bytes: &[u8]| Table::read(bytes).unwrap_err();
     for bytes in [&case("empty.csv")[..], b"Name,Link\n", b"Buy milk\nCall Ada\n"] {
-        assert!(read_error(bytes).starts_with("the file has no submissions"));
+        assert!(read_error(bytes).to_string().starts_with("the file has no submissions"));
     }
-    assert!(read_error(&case("class.xlsx")).contains("save it as CSV"));
-    assert!(read_error(format!("[{{\"link\": \"{}\"}}]", *RUN).as_bytes()).starts_with("the file is JSON"));
+    assert!(read_error(&case("class.xlsx")).to_string().contains("save it as CSV"));
+    assert!(read_error(format!("[{{\"link\": \"{}\"}}]", *RUN).as_bytes()).to_string().starts_with("the file is JSON"));
 }
 
 #[test]
@@ -144,11 +144,11 @@ fn a_link_with_its_shortened_text_is_one_link() {
 #[test]
 fn a_table_past_a_limit_is_rejected() {
     let read_error = |text: String| Table::read(text.as_bytes()).unwrap_err();
-    assert!(read_error(" ".repeat(bounds::BYTES + 1)).ends_with("at most 67108864 are read"));
-    assert!(read_error("a\n".repeat(bounds::ROWS + 1)).contains("more than 50000 rows"));
-    assert!(read_error("a,".repeat(bounds::COLUMNS)).contains("line 1 has 1001 cells"));
-    assert!(read_error(",".repeat(bounds::SEPARATORS + 1)).contains("more than 2000000 cells"));
-    assert!(read_error("a\",\"b\n".repeat(100)).contains("never closed"));
+    assert!(read_error(" ".repeat(bounds::BYTES + 1)).to_string().ends_with("at most 67108864 are read"));
+    assert!(read_error("a\n".repeat(bounds::ROWS + 1)).to_string().contains("more than 50000 rows"));
+    assert!(read_error("a,".repeat(bounds::COLUMNS)).to_string().contains("line 1 has 1001 cells"));
+    assert!(read_error(",".repeat(bounds::SEPARATORS + 1)).to_string().contains("more than 2000000 cells"));
+    assert!(read_error("a\",\"b\n".repeat(100)).to_string().contains("never closed"));
     let links: String = (0..=bounds::LINKS).map(|number| format!(",#v2.{number}x")).collect();
     assert_eq!(marks(&table(&format!("Ada{links}")))[0].reason(), "the row has more than 10 links");
 }

@@ -28,9 +28,12 @@ fn concatenated_files_keep_their_characters_and_lose_their_byte_order_marks() {
 #[test]
 fn other_formats_are_rejected_with_advice() {
     let decode_error = |bytes: &[u8]| input::text(bytes).unwrap_err();
-    assert!(decode_error(&case("class.xlsx")).contains("save it as CSV"));
-    assert!(decode_error(b"\xD0\xCF\x11\xE0\xA1\xB1\x1A\xE1\0\0").contains("Excel workbook"));
-    assert!(decode_error(b"%PDF-1.7").contains("PDF") && decode_error(b"{\\rtf1\\ansi").contains("rich text"));
-    assert!(decode_error(b"\x89PNG\r\n\x1A\n\0\0\0\rIHDR").contains("not text"));
-    assert!(decode_error(b"\xFF\xFEa\0b").contains("damaged UTF-16"));
+    assert!(decode_error(&case("class.xlsx")).to_string().contains("save it as CSV"));
+    assert!(decode_error(b"\xD0\xCF\x11\xE0\xA1\xB1\x1A\xE1\0\0").to_string().contains("Excel workbook"));
+    assert!(
+        decode_error(b"%PDF-1.7").to_string().contains("PDF")
+            && decode_error(b"{\\rtf1\\ansi").to_string().contains("rich text")
+    );
+    assert!(decode_error(b"\x89PNG\r\n\x1A\n\0\0\0\rIHDR").to_string().contains("not text"));
+    assert!(decode_error(b"\xFF\xFEa\0b").to_string().contains("damaged UTF-16"));
 }

@@ -26,7 +26,7 @@ fn every_reference_solution_meets_its_challenge() {
         Solution::Impossible { .. } => None,
         Solution::Steps(_) => match challenge.solved() {
             Ok(recording) => Some(reasons_text(&grade(challenge, &recording))).filter(|why| !why.is_empty()),
-            Err(why) => Some(why),
+            Err(why) => Some(why.to_string()),
         },
     });
 }

@@ -77,7 +77,7 @@ fn a_missed_goal_says_what_happened_instead() {
     let file = r#"{"version": 1, "protocol": "fifo", "nodes": 3, "network": {"model": "synchronous"}, "stop": {"at_ms": 900},
         "script": [{"at_ms": 1, "do": "crash", "node": 2}, {"at_ms": 5, "do": "propose", "node": 0, "value": "a"},
         {"at_ms": 800, "do": "heal"}]}"#;
-    let mut session = Session::new(Scenario::from_json(file).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(file).unwrap()).unwrap();
     session.run();
     for (goal, expected) in [
         (r#"{"leader": "any"}"#, "no node leads"),

@@ -14,7 +14,8 @@ fn cost(scenario: &Scenario, nodes: u8) -> u64 {
         let mut file = scenario.to_value();
         file["nodes"] = json!(nodes);
         file["script"].as_array_mut().expect("a script").truncate(commands);
-        let mut session = Session::new(Scenario::from_json(file.to_string()).expect("a scenario")).expect("a run");
+        let mut session =
+            Session::try_new(Scenario::try_from_json(file.to_string()).expect("a scenario")).expect("a run");
         session.advance(FAULT_FREE_UNTIL_US);
         let report = serde_json::to_value(consensus_engine::report::Report::of(session.world())).expect("a report");
         for node in report["nodes"].as_array().expect("nodes") {

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 fn modified_challenge(change: impl FnOnce(&mut Value)) -> Result<Challenge, String> {
     let mut file = serde_json::from_str(include_str!("cases/goal-for-5s.json")).unwrap();
     change(&mut file);
-    Challenge::from_json(&file.to_string())
+    Challenge::from_json(&file.to_string()).map_err(|error| error.to_string())
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn an_action_before_the_student_takes_over_counts_in_no_part_of_a_goal() {
         let challenge =
             modified_challenge(|file| file["goal"] = json!({combinator: [file["goal"], {"crashes": 0}]})).unwrap();
         assert!(grade(&challenge, &challenge.solved().unwrap()).met);
-        let mut session = consensus_engine::Session::new(challenge.scenario.clone()).unwrap();
+        let mut session = consensus_engine::Session::try_new(challenge.scenario.clone()).unwrap();
         session.advance(1000);
         assert!(
             session

@@ -8,7 +8,7 @@ use serde_json::json;
 fn an_error_in_an_inline_challenge_has_both_paths() {
     let group = json!({"title": "Week 1", "challenges": [{"version": 1, "scenario": "typo"}]});
     let file = json!({"version": 1, "title": "Course", "challenges": [group]});
-    let error = Collection::try_from_json(&file.to_string()).unwrap_err();
+    let error = Collection::from_json(&file.to_string()).unwrap_err();
 
     let DocumentError::Nested { path, cause } = error else { panic!("{error:?}") };
     assert_eq!(path, "challenges[0].challenges[0]");
@@ -20,7 +20,7 @@ fn an_error_in_an_inline_challenge_has_both_paths() {
 #[test]
 fn a_row_that_is_too_wide_reports_its_line_and_the_limit() {
     let text = format!("name,link\n{}x\n", "x,".repeat(bounds::COLUMNS));
-    let error = Table::try_read(text.as_bytes()).unwrap_err();
+    let error = Table::read(text.as_bytes()).unwrap_err();
 
     let TableError::TooManyColumns { line, found, max } = error else { panic!("{error:?}") };
     assert_eq!((line, found, max), (2, bounds::COLUMNS + 1, bounds::COLUMNS));

@@ -9,7 +9,7 @@ use consensus_engine::session::Session;
 
 /// Runs a challenge for one second, performs the actions in `verbs`, and returns the recording of the finished run.
 fn run_with_actions(challenge: &Challenge, verbs: &[Verb]) -> Recording {
-    let mut session = Session::new(challenge.scenario.clone()).expect("a run");
+    let mut session = Session::try_new(challenge.scenario.clone()).expect("a run");
     session.play(1_000_000, u32::MAX);
     for verb in verbs {
         assert!(session.perform(verb.clone()), "{verb:?} has no effect");

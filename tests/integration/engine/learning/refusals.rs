@@ -18,7 +18,10 @@ fn assert_rejected(id: &str, field: &str, value: Value, message: &str) {
         Value::Null => drop(fields.remove(field)),
         value => drop(fields.insert(field.to_owned(), value)),
     }
-    assert_eq!(Challenge::from_json(&file.to_string()).map(|_| ()), Err(message.to_owned()));
+    assert_eq!(
+        Challenge::from_json(&file.to_string()).map(|_| ()).map_err(|error| error.to_string()),
+        Err(message.to_owned())
+    );
 }
 
 #[test]
@@ -58,7 +61,7 @@ fn a_challenge_with_a_mistake_names_its_field() {
         file["allow"] = json!(["slow", "late"]);
         file.to_string()
     });
-    assert!(result.is_err_and(|message| message.starts_with("allow[1]: expected one of propose, crash, ")));
+    assert!(result.is_err_and(|message| message.to_string().starts_with("allow[1]: expected one of propose, crash, ")));
     assert_rejected("paxos-second-value", "rules", json!(["a", "b"]), "rules: expected 4, found 2");
     assert_rejected(id, "hints", json!(["a", 1]), "hints[1]: expected a string of 1 to 300 characters, found 1");
     assert_rejected(id, "withhold_solution", json!("yes"), "withhold_solution: expected true or false, found \"yes\"");
@@ -74,7 +77,7 @@ fn a_challenge_with_a_mistake_names_its_field() {
 /// Parses a lesson whose only step is `step`.
 fn lesson(step: Value) -> Result<Lesson, String> {
     let lesson = json!({ "version": 1, "id": "x", "title": "x", "summary": "x", "minutes": 1, "steps": [step] });
-    Lesson::from_json(&lesson.to_string())
+    Lesson::from_json(&lesson.to_string()).map_err(|error| error.to_string())
 }
 
 /// Returns a valid lesson step that asks which node is elected.
@@ -94,7 +97,7 @@ fn question_with(field: &str, value: Value) -> Value {
 #[test]
 fn a_lesson_with_a_mistake_names_its_field() {
     let assert_rejected = |step: Value, message: &str| assert_eq!(lesson(step).map(|_| ()), Err(message.to_owned()));
-    assert_eq!(lesson(question()).and_then(|lesson| lesson.check()), Ok(()));
+    assert_eq!(lesson(question()).and_then(|lesson| lesson.check().map_err(|error| error.to_string())), Ok(()));
     assert_rejected(
         question_with("text", json!("word ".repeat(41))),
         "steps[0].text: expected at most 40 words, found 41",
@@ -118,29 +121,32 @@ fn a_lesson_with_a_mistake_names_its_field() {
 fn a_question_without_a_right_answer_is_rejected_when_it_is_played() {
     let check_step = |step: Value| lesson(step).expect("a lesson").check();
     assert_eq!(
-        check_step(question_with("until", json!({ "leaders": 5 }))),
+        check_step(question_with("until", json!({ "leaders": 5 }))).map_err(|error| error.to_string()),
         Err("steps[0].until: the run ends before this holds".to_owned())
     );
     let everyone = question_with("right", json!({ "node": "answer", "is": "up" }));
-    assert_eq!(check_step(everyone), Err("steps[0].right: every node is right in this run".to_owned()));
+    assert_eq!(
+        check_step(everyone).map_err(|error| error.to_string()),
+        Err("steps[0].right: every node is right in this run".to_owned())
+    );
     let mut all = question_with("answer", json!({ "nodes": 5 }));
     let message = "steps[0].right: expected 5 nodes in this run, found 1".to_owned();
-    assert_eq!(check_step(all.clone()), Err(message));
+    assert_eq!(check_step(all.clone()).map_err(|error| error.to_string()), Err(message));
     all["answer"] = json!("moment");
     all["right"] = json!({ "leaders": 5 });
     all["reveal"] = json!({ "right": "x", "early": "x", "late": "x" });
     let message = "steps[0].right: expected a moment in this run from which on it holds".to_owned();
-    assert_eq!(check_step(all), Err(message));
+    assert_eq!(check_step(all).map_err(|error| error.to_string()), Err(message));
 }
 
 #[test]
 fn a_collection_with_a_mistake_names_its_field() {
     let parse_error = |file: Value| Collection::from_json(&file.to_string()).map(|_| ()).unwrap_err();
     assert_eq!(
-        parse_error(json!({ "version": 1, "title": "x" })),
+        parse_error(json!({ "version": 1, "title": "x" })).to_string(),
         "groups: missing; expected one of groups, challenges, scenarios, practice, exercises, decks"
     );
     let file =
         json!({ "version": 1, "title": "x", "challenges": [{ "title": "x", "challenges": ["a", { "version": 1 }] }] });
-    assert_eq!(parse_error(file), "challenges[0].challenges[1]: scenario: missing; expected a scenario");
+    assert_eq!(parse_error(file).to_string(), "challenges[0].challenges[1]: scenario: missing; expected a scenario");
 }

@@ -173,7 +173,7 @@ fn no_solution_passes_through_a_dead_end() {
     let mut wrong = challenge("gap-in-the-log");
     wrong.help.dead_ends[0].when = Condition::from_json(r#"{"crashes": 1}"#, 3).expect("a condition");
     let sentence = "dead_ends[0].when: the solution passes through this state";
-    assert_eq!(wrong.check_dead_ends(), Err(sentence.to_owned()));
+    assert_eq!(wrong.check_dead_ends().map_err(|error| error.to_string()), Err(sentence.to_owned()));
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn two_chosen_values_solve_a_second_value_even_if_all_nodes_decide_alike() {
         let mut script = challenge.scenario.to_value();
         script["script"] = steps.into();
         let mut session = challenge.open().expect("a run");
-        let steps = Scenario::from_json(script.to_string()).expect("steps").script;
+        let steps = Scenario::try_from_json(script.to_string()).expect("steps").script;
         solution::play(&mut session, &steps).expect("steps with an effect");
         (grade(&challenge, &session.recording()).met, session.world().monitor().violated().is_some())
     };
@@ -210,7 +210,7 @@ fn files_of_the_first_release_open_and_mean_the_same() {
     assert_eq!((old.check(), old.remember.len()), (Ok(()), 0));
     let json: Value = serde_json::from_str(include_str!("../testdata/learning/two-leaders.json")).expect("JSON");
     for (index, step) in old.steps.iter().enumerate() {
-        assert_eq!(step.scenario, Scenario::from_json(json["steps"][index]["scenario"].to_string()).ok());
+        assert_eq!(step.scenario, Scenario::try_from_json(json["steps"][index]["scenario"].to_string()).ok());
     }
 
     let old = Challenge::from_json(include_str!("../testdata/learning/unseat-a-leader.json")).expect("a challenge");

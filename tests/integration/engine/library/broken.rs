@@ -37,7 +37,7 @@ fn variants() -> impl Iterator<Item = (&'static AnyProtocol, &'static Variant)> 
 fn scenario(info: &AnyProtocol, variant: &Variant) -> Scenario {
     let file = library::bug(info.id, variant.id)
         .unwrap_or_else(|| panic!("www/scenarios/bugs/{}-{}.json is missing in the library", info.id, variant.id));
-    let scenario = file.scenario().unwrap_or_else(|error| panic!("{}: {error}", file.stem));
+    let scenario = file.try_scenario().unwrap_or_else(|error| panic!("{}: {error}", file.stem));
     assert_eq!((scenario.protocol.id, scenario.variant), (info.id, variant.id), "{}", file.stem);
     scenario
 }
@@ -45,7 +45,7 @@ fn scenario(info: &AnyProtocol, variant: &Variant) -> Scenario {
 /// Runs the scenario to its end. Panics if a step of its script is rejected.
 fn run(scenario: Scenario) -> Session {
     let name = format!("{} {}", scenario.protocol.id, scenario.variant);
-    let mut session = Session::new(scenario).unwrap_or_else(|error| panic!("{name}: {error}"));
+    let mut session = Session::try_new(scenario).unwrap_or_else(|error| panic!("{name}: {error}"));
     session.run();
     if let Some(EndReason::Refused(reason)) = session.world().ended() {
         panic!("{name}: {reason}");
@@ -267,7 +267,7 @@ fn the_list_of_broken_variants_is_up_to_date() {
 fn the_correct_protocol_violates_nothing_in_these_scenarios() {
     for (info, variant) in variants() {
         let name = format!("correct {} on the scenario of {}", info.id, variant.id);
-        let mut session = Session::new(Scenario { variant: "correct", ..scenario(info, variant) }).expect(&name);
+        let mut session = Session::try_new(Scenario { variant: "correct", ..scenario(info, variant) }).expect(&name);
         session.run();
         if let Some(EndReason::Refused(reason)) = session.world().ended() {
             assert!(reason.contains("no message in flight"), "{name}: {reason}");
@@ -285,13 +285,13 @@ fn every_variant_has_a_code_and_a_scenario_of_its_own() {
     assert_eq!(shipped, stems, "one file in www/scenarios/bugs for each variant");
     let codes: BTreeSet<&str> = variants().map(|(_, variant)| variant.code).collect();
     assert_eq!(codes.len(), stems.len(), "two variants have one code");
-    let titles: BTreeSet<String> = library::BUGS.iter().map(|bug| bug.scenario().unwrap().title).collect();
+    let titles: BTreeSet<String> = library::BUGS.iter().map(|bug| bug.try_scenario().unwrap().title).collect();
     assert_eq!(titles.len(), stems.len(), "two scenarios have one title");
 }
 
 /// Returns the names of the failed properties, or `None` if a step of the script is rejected.
 fn failed_properties(scenario: Scenario) -> Option<Vec<&'static str>> {
-    let mut session = Session::new(scenario).ok()?;
+    let mut session = Session::try_new(scenario).ok()?;
     session.run();
     let at_fault = |property: &Property| failure_line(property).map(|_| property.name);
     match session.world().ended() {

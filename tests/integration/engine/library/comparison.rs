@@ -11,7 +11,7 @@ use consensus_engine::simulation::{Milestone, MilestoneKind, World};
 /// Returns the built-in storm scenarios, one per protocol.
 fn scenarios() -> Vec<Scenario> {
     let storms = library::LIBRARY.iter().filter(|shipped| shipped.stem.starts_with("storm-"));
-    storms.map(|shipped| shipped.scenario().expect(shipped.stem)).collect()
+    storms.map(|shipped| shipped.try_scenario().expect(shipped.stem)).collect()
 }
 
 fn runs() -> Vec<Session> {

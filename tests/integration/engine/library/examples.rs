@@ -46,12 +46,12 @@ fn a_smallest_scenario_shows_the_flaw_and_nothing_else() {
     let mut found = 0;
     for seed in 1..300 {
         let scenario = swarm::generate(protocol, "send-before-persist", seed);
-        let Some(failure) = swarm::judge(&scenario).unwrap().failure else { continue };
+        let Some(failure) = swarm::examine(&scenario).unwrap().result.failure else { continue };
         let smallest = swarm::minimize(&scenario, &failure.property);
         assert_eq!(failure.property, "Total order", "seed {seed}");
-        assert!(swarm::judge(&smallest).unwrap().failure.is_some(), "seed {seed}");
+        assert!(swarm::examine(&smallest).unwrap().result.failure.is_some(), "seed {seed}");
         let correct = Scenario { variant: "correct", ..smallest };
-        assert_eq!(swarm::judge(&correct).unwrap().failure, None, "seed {seed}");
+        assert_eq!(swarm::examine(&correct).unwrap().result.failure, None, "seed {seed}");
         found += 1;
     }
     assert!(found > 0);

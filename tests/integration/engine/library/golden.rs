@@ -32,10 +32,10 @@ fn the_list_of_golden_recordings_is_up_to_date() {
 
 #[test]
 fn seeking_back_and_forth_gives_the_same_trace() {
-    let scenario = library::shipped("raft-split-brain").unwrap().scenario().unwrap();
-    let mut uninterrupted = Session::new(scenario.clone()).unwrap();
+    let scenario = library::shipped("raft-split-brain").unwrap().try_scenario().unwrap();
+    let mut uninterrupted = Session::try_new(scenario.clone()).unwrap();
     uninterrupted.run();
-    let mut seeking = Session::new(scenario).unwrap();
+    let mut seeking = Session::try_new(scenario).unwrap();
     for event in [700, 20, 1500, 3, 2999, 1501, 1500] {
         seeking.seek(event);
         assert_eq!(seeking.world().events(), event);

@@ -23,8 +23,8 @@ const ROWS: [(&str, &str); 7] = [
 const MEASURE_FROM_US: u64 = 4_000_000;
 
 fn run(stem: &str) -> Session {
-    let scenario = library::shipped(stem).expect(stem).scenario().expect(stem);
-    let mut session = Session::new(scenario).expect(stem);
+    let scenario = library::shipped(stem).expect(stem).try_scenario().expect(stem);
+    let mut session = Session::try_new(scenario).expect(stem);
     session.run();
     session
 }
@@ -88,7 +88,7 @@ fn a_cut_link_between_two_of_three_nodes_causes_repeated_leader_changes() {
     for flag in 0..2 {
         let mut scenario = session.scenario().clone();
         scenario.settings.remove(flag);
-        let mut session = Session::new(scenario).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.run();
         assert_eq!(session.world().leaderships().iter().count(), 1, "with either flag, the first leader stays");
     }
@@ -100,7 +100,7 @@ fn the_text_on_cloudflare_says_how_the_run_differs_from_the_outage() {
     let session = run("outages/cloudflare-2020");
     let last = session.world().leaderships().last().expect("a leader");
     let applied = |at: u64| {
-        let mut session = Session::new(session.scenario().clone()).unwrap();
+        let mut session = Session::try_new(session.scenario().clone()).unwrap();
         session.advance(at);
         session.world().application(NodeId(1)).applied
     };
@@ -115,7 +115,7 @@ fn the_text_on_cloudflare_says_how_the_run_differs_from_the_outage() {
 /// GitHub's failover tool used Raft, and its databases did not.
 #[test]
 fn the_text_on_github_says_what_raft_did_then_and_what_it_does_here() {
-    let mut session = Session::new(run("outages/github-2018").scenario().clone()).unwrap();
+    let mut session = Session::try_new(run("outages/github-2018").scenario().clone()).unwrap();
     session.advance(43_000_000);
     let delivered: Vec<_> = session.report().nodes.iter().map(|node| node.delivered.join(" ")).collect();
     assert_eq!(delivered, ["old", "old", "old west east", "old west east", "old west east"]);

@@ -200,7 +200,7 @@ fn manual_scenario(script: Value) -> Value {
 
 /// Parses the invalid `file`, and returns the names that the error message lists after `marker`.
 fn names_in_error(file: &Value, marker: &str) -> BTreeSet<String> {
-    let error = Scenario::from_json(file.to_string()).expect_err("a file with an error");
+    let error = Scenario::try_from_json(file.to_string()).expect_err("a file with an error").to_string();
     let (_, list) = error.split_once(marker).unwrap_or_else(|| panic!("{error}"));
     list.split(", ").map(str::to_owned).collect()
 }
@@ -288,7 +288,10 @@ fn every_scenario_and_example_is_accepted_by_parser_and_schema() {
     assert!(examples("json").len() >= 5);
     for text in shipped.chain(examples("json")) {
         let file = serde_json::from_str(text).unwrap();
-        let rejected = Scenario::from_json(text).err().or_else(|| schemas.scenario_error(&file));
+        let rejected = Scenario::try_from_json(text)
+            .map_err(|error| error.to_string())
+            .err()
+            .or_else(|| schemas.scenario_error(&file));
         assert!(rejected.is_none(), "{}: {}", file["title"], rejected.unwrap());
     }
 }
@@ -374,7 +377,7 @@ fn the_parser_rejects_what_the_schema_rejects() {
         examples("json").into_iter().map(|text| serde_json::from_str(text).unwrap()).chain([manual_scenario(steps)]);
     for file in files.flat_map(|file| mutations(&file)).filter(|file| schemas.scenario_error(file).is_some()) {
         rejected += 1;
-        assert!(Scenario::from_json(file.to_string()).is_err(), "the parser accepts {file}");
+        assert!(Scenario::try_from_json(file.to_string()).is_err(), "the parser accepts {file}");
     }
     assert!(rejected > 1000, "only {rejected} files are refused by the schema");
 }
@@ -432,7 +435,7 @@ fn keys(value: &Value, found: &mut BTreeSet<String>) {
 fn every_field_of_the_report_is_documented() {
     let documented = quoted(section("## Report"));
     for name in ["raft-first-run", "raft-no-quorum", "raft-split-brain"] {
-        let mut session = Session::new(library::shipped(name).unwrap().scenario().unwrap()).unwrap();
+        let mut session = Session::try_new(library::shipped(name).unwrap().try_scenario().unwrap()).unwrap();
         session.seek(2500);
         let mut report: Value = serde_json::from_str(&session.report().json()).unwrap();
         // Ignore these keys, which are the protocol's message kinds.

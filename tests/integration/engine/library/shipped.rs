@@ -6,7 +6,7 @@ use consensus_engine::scenario::{Recording, library};
 use consensus_engine::session::Session;
 
 fn session(stem: &str) -> Session {
-    let mut session = Session::new(library::shipped(stem).expect(stem).scenario().expect(stem)).expect(stem);
+    let mut session = Session::try_new(library::shipped(stem).expect(stem).try_scenario().expect(stem)).expect(stem);
     session.run();
     session
 }
@@ -35,7 +35,7 @@ fn a_split_brain_has_two_leaders_but_only_the_majority_commits() {
     let logs: Vec<_> = report.nodes.iter().map(|node| &node.log).map(|log| format!("{log:?}")).collect();
     assert!(logs.iter().all(|log| *log == logs[0]), "after healing all logs agree");
 
-    let mut session = Session::new(library::shipped("raft-split-brain").unwrap().scenario().unwrap()).unwrap();
+    let mut session = Session::try_new(library::shipped("raft-split-brain").unwrap().try_scenario().unwrap()).unwrap();
     session.step_until(100_000, |world| world.now() >= 5_990_000);
     let committed = |node: u8| session.world().cluster().summary(NodeId(node)).expect("up").committed;
     assert!(committed(4) < committed(1), "the old leader commits nothing: {} and {}", committed(4), committed(1));
@@ -47,7 +47,7 @@ fn a_split_brain_has_two_leaders_but_only_the_majority_commits() {
 #[test]
 fn titles_and_descriptions_use_standard_terminology() {
     for shipped in library::all().chain(library::BUGS) {
-        let scenario = shipped.scenario().unwrap();
+        let scenario = shipped.try_scenario().unwrap();
         let text = format!("{} {}", scenario.title, scenario.watch).to_lowercase();
         let is_nonstandard =
             |word: &&str| ["list", "confirm", "ask", "place"].iter().any(|stem| word.starts_with(stem));
@@ -63,7 +63,7 @@ fn titles_and_descriptions_use_standard_terminology() {
 /// While the network is cut, the clients find the new leader, and the old one waits.
 #[test]
 fn the_new_leader_serves_the_clients_of_the_old_one() {
-    let mut session = Session::new(library::shipped("raft-two-leaders").unwrap().scenario().unwrap()).unwrap();
+    let mut session = Session::try_new(library::shipped("raft-two-leaders").unwrap().try_scenario().unwrap()).unwrap();
     session.step_until(100_000, |world| world.now() >= 5_990_000);
     let summary = |node: u8| session.world().cluster().summary(NodeId(node)).expect("up");
     let (old, new) = (summary(0), summary(3));
@@ -90,8 +90,8 @@ fn rejoining_zab_nodes_are_synchronized_by_trunc_and_by_diff() {
     assert_eq!(orders[0].iter().filter(|value| **value == "stray").count(), 1, "the client asked again elsewhere");
 
     // Replay the run to collect the synchronization mode of each NEWLEADER message in flight.
-    let scenario = library::shipped("zab-epochs").unwrap().scenario().unwrap();
-    let mut session = Session::new(scenario).unwrap();
+    let scenario = library::shipped("zab-epochs").unwrap().try_scenario().unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     let kind =
         session.world().scenario().protocol.message_kinds().iter().position(|kind| kind.name == "NEWLEADER").unwrap();
     let mut seen = Vec::new();
@@ -208,9 +208,9 @@ fn the_published_protocol_loses_a_write_though_every_assumption_holds() {
     assert_eq!((lost.status, lost.why.as_deref()), ("violated", Some(why)));
     assert_eq!(status(&flaw, "Linearizability"), "violated", "the client had its answer");
 
-    let mut scenario = library::shipped("vr-published-flaw").unwrap().scenario().unwrap();
+    let mut scenario = library::shipped("vr-published-flaw").unwrap().try_scenario().unwrap();
     scenario.variant = "correct";
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     session.run();
     let repaired = session.report();
     assert!(!repaired.violated() && repaired.assumptions.is_empty(), "{}", repaired.json());
@@ -255,7 +255,7 @@ fn ben_or_tosses_coins_and_decides() {
 
 #[test]
 fn the_adversary_delivers_everything_and_nothing_is_decided() {
-    let scenario = library::shipped("paxos-adversary").unwrap().scenario().unwrap();
+    let scenario = library::shipped("paxos-adversary").unwrap().try_scenario().unwrap();
     let report = Session::open(Recording::new(scenario)).unwrap().report();
     assert_eq!((report.ended.because, report.events), ("events", 12_000));
     assert!(report.nodes.iter().all(|node| node.up && node.delivered.is_empty()), "nobody crashes, nobody decides");

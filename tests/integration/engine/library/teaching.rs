@@ -28,9 +28,9 @@ impl Kind {
 
     fn parse(self, text: &str) -> Result<(), String> {
         match self {
-            Kind::Challenge => Challenge::from_json(text).map(drop),
-            Kind::Lesson => Lesson::from_json(text).map(drop),
-            Kind::Collection => Collection::from_json(text).map(drop),
+            Kind::Challenge => Challenge::from_json(text).map(drop).map_err(|error| error.to_string()),
+            Kind::Lesson => Lesson::from_json(text).map(drop).map_err(|error| error.to_string()),
+            Kind::Collection => Collection::from_json(text).map(drop).map_err(|error| error.to_string()),
         }
     }
 
@@ -95,12 +95,7 @@ fn every_example_is_accepted_by_parser_and_schema() {
         assert_eq!(kind.parse(&file.to_string()), Ok(()), "{}", file["title"]);
         assert_eq!(schemas.validation_error(kind.schema(&schemas), file), None, "{}", file["title"]);
         if kind == Kind::Lesson {
-            assert_eq!(
-                Lesson::from_json(&file.to_string()).and_then(|lesson| lesson.check()),
-                Ok(()),
-                "{}",
-                file["title"]
-            );
+            assert_eq!(Lesson::from_json(&file.to_string()).unwrap().check(), Ok(()), "{}", file["title"]);
         }
     }
 }

@@ -11,9 +11,9 @@ fn a_scenario_and_a_visitor_can_propose_only_binary_values() {
                 "script": [{{"do": "propose", "node": 0, "value": "{value}"}}], "stop": {{"at_ms": 9000}}}}"#
         )
     };
-    let error = Scenario::from_json(file("red")).unwrap_err();
-    assert_eq!(error, "script[0].value: expected one of 0, 1, found \"red\"");
-    let mut session = Session::new(Scenario::from_json(file("1")).expect("a scenario")).expect("a run");
+    let error = Scenario::try_from_json(file("red")).unwrap_err();
+    assert_eq!(error.to_string(), "script[0].value: expected one of 0, 1, found \"red\"");
+    let mut session = Session::try_new(Scenario::try_from_json(file("1")).expect("a scenario")).expect("a run");
     session.seek(2);
     assert!(!session.perform(Verb::Propose { node: n(1), value: "2".to_owned() }));
     assert!(session.perform(Verb::Propose { node: n(1), value: "0".to_owned() }));

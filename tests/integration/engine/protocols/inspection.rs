@@ -9,7 +9,7 @@ use consensus_engine::swarm;
 
 /// Calls `check` with the world before and after each of the first events.
 fn for_each_step(scenario: Scenario, mut check: impl FnMut(&World, &World)) {
-    let mut world = Session::new(scenario).unwrap().at(0);
+    let mut world = Session::try_new(scenario).unwrap().at(0);
     let mut before = world.clone();
     while world.events() < 1200 && world.step() {
         check(&before, &world);
@@ -95,10 +95,10 @@ fn a_timer_does_what_its_purpose_says() {
 #[test]
 fn a_variable_that_is_called_durable_survives_a_crash_in_every_variant() {
     for scenario in
-        library::all().map(|shipped| shipped.scenario().unwrap()).filter(|scenario| scenario.variant != "correct")
+        library::all().map(|shipped| shipped.try_scenario().unwrap()).filter(|scenario| scenario.variant != "correct")
     {
         let (id, variant, nodes) = (scenario.protocol.id, scenario.variant, scenario.nodes);
-        let mut session = Session::new(scenario).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.seek(300);
         for event in (0..session.world().events().saturating_sub(1)).step_by(7) {
             session.switch(0);

@@ -94,9 +94,9 @@ fn an_epoch_costs_what_its_rounds_add_up_to() {
 
 #[test]
 fn a_search_of_the_floodset_log_covers_an_epoch_by_default() {
-    let scenario = library::bug("floodset-log", "one-round-less").unwrap().scenario().unwrap();
+    let scenario = library::bug("floodset-log", "one-round-less").unwrap().try_scenario().unwrap();
     let CheckRequest { question, order, bounds } = CheckRequest::from_json(r#"{"crashes": 1}"#, &scenario).unwrap();
-    assert!(answer::ask(&scenario, &question, order, bounds, 1).unwrap().violated());
+    assert!(answer::try_ask(&scenario, &question, order, bounds, 1).unwrap().violated());
 }
 
 /// A lost disk is outside the model of these protocols, and the report says so.

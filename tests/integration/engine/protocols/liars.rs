@@ -21,7 +21,7 @@ fn file(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Value {
 }
 
 pub fn scenario(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Result<Scenario, String> {
-    Scenario::from_json(file(protocol, nodes, model, overrides).to_string())
+    Scenario::try_from_json(file(protocol, nodes, model, overrides).to_string()).map_err(|error| error.to_string())
 }
 
 pub fn run(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Session {

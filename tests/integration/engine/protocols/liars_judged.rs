@@ -2,7 +2,7 @@
 //! with Byzantine nodes ("liars" in the settings). Such a node equivocates by running as two twins.
 
 use super::liars::{run, scenario};
-use consensus_engine::checker::answer::{Answer, ask};
+use consensus_engine::checker::answer::{Answer, try_ask};
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::checker::walks::{Plan, Walks};
 use consensus_engine::properties::{Property, Status, linearizable};
@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 
 fn search(scenario: &Scenario, request: Value) -> Answer {
     let CheckRequest { question, order, bounds } = CheckRequest::from_json(&request.to_string(), scenario).unwrap();
-    ask(scenario, &question, order, bounds, 1).unwrap()
+    try_ask(scenario, &question, order, bounds, 1).unwrap()
 }
 
 fn walks_verdict(scenario: &Scenario, nodes: u8) -> String {
@@ -27,7 +27,7 @@ fn walks_verdict(scenario: &Scenario, nodes: u8) -> String {
 }
 
 fn shipped(stem: &str) -> Scenario {
-    library::all().chain(library::BUGS).find(|shipped| shipped.stem == stem).expect(stem).scenario().unwrap()
+    library::all().chain(library::BUGS).find(|shipped| shipped.stem == stem).expect(stem).try_scenario().unwrap()
 }
 
 fn property(session: &Session, name: &str) -> Property {
@@ -128,7 +128,7 @@ fn check_linearizability_both_ways(file: &Value) -> (bool, usize) {
 fn a_history_gets_the_verdict_of_its_run_after_a_fork() {
     let logs = library::all()
         .chain(library::BUGS)
-        .map(|shipped| shipped.scenario().unwrap())
+        .map(|shipped| shipped.try_scenario().unwrap())
         .filter(|scenario| scenario.protocol.problem == Problem::Replication);
     let (mut verdicts, mut unknown_results) = ([0; 2], 0);
     for scenario in logs.filter(|scenario| scenario.setup().has_byzantine_nodes() || scenario.variant != "correct") {

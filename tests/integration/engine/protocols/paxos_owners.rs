@@ -10,11 +10,11 @@ fn scenario(settings: Value, script: Value) -> Result<Scenario, String> {
         "version": 1, "protocol": "paxos", "nodes": 3, "settings": settings, "script": script,
         "network": { "model": "asynchronous", "scheduler": "manual" }, "stop": { "events": 1000 },
     });
-    Scenario::from_json(file.to_string())
+    Scenario::try_from_json(file.to_string()).map_err(|error| error.to_string())
 }
 
 fn play(settings: Value, script: Value) -> Session {
-    let mut session = Session::new(scenario(settings, script).unwrap()).unwrap();
+    let mut session = Session::try_new(scenario(settings, script).unwrap()).unwrap();
     session.run();
     session
 }
@@ -46,9 +46,9 @@ fn files_links_and_reports_carry_the_lists() {
     let settings = json!({ "distinguished_learner": true, "ballots": [1, 2, 51], "proposers": [2, 2, 1] });
     let scenario = scenario(settings.clone(), json!([])).unwrap();
     assert_eq!(scenario.to_value()["settings"], settings);
-    let link = link::encode(&Recording::new(scenario.clone())).unwrap();
+    let link = link::try_encode(&Recording::new(scenario.clone())).unwrap();
     assert_eq!(link::decode(&link).unwrap().0.scenario, scenario);
-    let report: Value = serde_json::from_str(&Session::new(scenario).unwrap().report().json()).unwrap();
+    let report: Value = serde_json::from_str(&Session::try_new(scenario).unwrap().report().json()).unwrap();
     assert_eq!(report["settings"], settings);
 }
 

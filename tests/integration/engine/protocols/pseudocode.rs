@@ -30,7 +30,7 @@ fn pseudocode(protocol: &AnyProtocol) -> &'static Pseudocode {
 }
 
 fn world(scenario: &Scenario) -> World {
-    Session::new(scenario.clone()).unwrap().world().clone()
+    Session::try_new(scenario.clone()).unwrap().world().clone()
 }
 
 /// Returns a random scenario. Every third seed inverts a boolean setting, because the generator never varies some of
@@ -52,8 +52,8 @@ fn random_scenario(protocol: &'static AnyProtocol, variant: &'static str, seed: 
 
 /// Returns the built-in scenarios, and extra ones for the rules that no random run reaches.
 fn scripted_scenarios(protocol: &AnyProtocol, variant: &'static str) -> Vec<Scenario> {
-    let shipped = library::all().chain(library::BUGS).map(|shipped| shipped.scenario().unwrap());
-    let rare = include_str!("../testdata/rare-rules.jsonl").lines().map(|line| Scenario::from_json(line).unwrap());
+    let shipped = library::all().chain(library::BUGS).map(|shipped| shipped.try_scenario().unwrap());
+    let rare = include_str!("../testdata/rare-rules.jsonl").lines().map(|line| Scenario::try_from_json(line).unwrap());
     let matching = shipped.chain(rare).filter(|scenario| scenario.protocol == protocol);
     // The script that breaks a variant leads the correct protocol to the line that the variant lacks.
     matching
@@ -175,8 +175,8 @@ fn the_core_is_short_and_names_its_sections_and_only_variants_that_exist() {
 
 /// Returns the run of the correct protocol under the script that breaks `variant`, before its first event.
 fn correct_session(protocol: &str, variant: &str) -> Session {
-    let scenario = library::bug(protocol, variant).unwrap().scenario().unwrap();
-    Session::new(Scenario { variant: "correct", ..scenario }).unwrap()
+    let scenario = library::bug(protocol, variant).unwrap().try_scenario().unwrap();
+    Session::try_new(Scenario { variant: "correct", ..scenario }).unwrap()
 }
 
 /// Runs to the next event that applies `rule`, and returns its explanation.
@@ -216,7 +216,7 @@ fn a_voter_says_why_it_rejects_and_shows_what_changed() {
         {"do": "fire", "node": 2, "timer": "Election"},
         {"do": "deliver", "match": {"kind": "RequestVote", "from": 2, "to": 0}, "count": "all"}],
         "stop": {"events": 100}}"#;
-    let mut session = Session::new(Scenario::from_json(scenario).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(scenario).unwrap()).unwrap();
     let sentences = |explanation: &Explanation| -> Vec<String> {
         explanation.reasons.iter().map(|reason| reason.sentence.clone()).collect()
     };

@@ -49,7 +49,7 @@ fn scenario(info: &'static AnyProtocol, machine: &str, seed: u64) -> Scenario {
             ],
             "stop": {{"at_ms": 120000, "quiescent": true}}}}"#
     );
-    Scenario::from_json(json).expect(id)
+    Scenario::try_from_json(json).expect(id)
 }
 
 /// A state machine after a prefix: its state, the number of commands that it executed, and the last command.
@@ -74,7 +74,7 @@ struct ComparedRun {
 /// any node had at that index.
 fn run_comparing_states(scenario: Scenario) -> ComparedRun {
     let nodes = usize::from(scenario.nodes);
-    let session = Session::new(scenario).expect("a session");
+    let session = Session::try_new(scenario).expect("a session");
     let mut run = ComparedRun { session, compared: 0, divergence: None };
     let mut states: BTreeMap<u64, State> = BTreeMap::new();
     let mut last_positions = vec![0; nodes];
@@ -199,7 +199,7 @@ fn each_state_machine_name_selects_its_state_machine() {
 fn a_history_cut_short_is_linearizable_too() {
     for info in comparison::protocols() {
         for (machine, _) in MACHINES {
-            let mut session = Session::new(scenario(info, machine, 3)).expect("a session");
+            let mut session = Session::try_new(scenario(info, machine, 3)).expect("a session");
             let mut open = 0;
             for at in (1..=14).map(|half_seconds| half_seconds * 500_000) {
                 session.play(at, u32::MAX);
@@ -217,7 +217,7 @@ fn a_history_cut_short_is_linearizable_too() {
 #[test]
 fn broken_variants_are_caught() {
     let replicated = |scenario: &Scenario| scenario.protocol.problem == Problem::Replication;
-    let bugs = library::BUGS.iter().map(|bug| (bug.stem, bug.scenario().expect(bug.stem)));
+    let bugs = library::BUGS.iter().map(|bug| (bug.stem, bug.try_scenario().expect(bug.stem)));
     let (mut differing, mut twice, mut refuted) = (Vec::new(), Vec::new(), 0);
     for (stem, scenario) in bugs.filter(|(_, scenario)| replicated(scenario)) {
         let ComparedRun { session, divergence, .. } = run_comparing_states(scenario);
@@ -247,7 +247,7 @@ fn broken_variants_are_caught() {
 /// The history includes the results of reads, so replacing one with a stale value makes it non-linearizable.
 #[test]
 fn a_stale_read_is_refuted_from_the_history_alone() {
-    let mut session = Session::new(scenario(comparison::protocols().next().unwrap(), "register", 1)).unwrap();
+    let mut session = Session::try_new(scenario(comparison::protocols().next().unwrap(), "register", 1)).unwrap();
     session.run();
     let history = report::history(session.world());
     let mut lines: Vec<Value> = history.lines().map(|line| serde_json::from_str(line).unwrap()).collect();

@@ -15,12 +15,12 @@ pub fn with_fields(mut file: Value, overrides: Value) -> Value {
 }
 
 pub fn scenario(file: &Value) -> Scenario {
-    Scenario::from_json(file.to_string()).unwrap_or_else(|why| panic!("{why} in {file}"))
+    Scenario::try_from_json(file.to_string()).unwrap_or_else(|why| panic!("{why} in {file}"))
 }
 
 /// Returns a session for the scenario in `file`, without running it.
 pub fn session(file: &Value) -> Session {
-    Session::new(scenario(file)).expect("a run")
+    Session::try_new(scenario(file)).expect("a run")
 }
 
 /// Runs the scenario in `file` to its end.

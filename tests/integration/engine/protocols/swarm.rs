@@ -11,7 +11,7 @@ fn every_variant_of_every_protocol_accepts_its_generated_scenarios() {
                 |seed| [swarm::generate(protocol, variant, seed), swarm::generate_varied(protocol, variant, seed)];
             for scenario in TestEffort::new(40, 200).seeds().flat_map(generate) {
                 let title = scenario.title.clone();
-                assert_eq!(Session::new(scenario).err(), None, "{title}, {variant}");
+                assert_eq!(Session::try_new(scenario).err(), None, "{title}, {variant}");
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Model-checks Viewstamped Replication within small bounds: one request, and at most one timeout per replica.
 
-use consensus_engine::checker::answer::{Answer, ask};
+use consensus_engine::checker::answer::{Answer, try_ask};
 use consensus_engine::checker::cluster::Question;
 use consensus_engine::checker::{Bounds, Order, StopReason};
 use consensus_engine::properties::Name;
@@ -24,8 +24,8 @@ fn search(variant: &str, question: &Question, states: u64) -> Answer {
           \"network\": {{\"model\": \"asynchronous\", \"scheduler\": \"manual\"}},
           \"script\": [{{\"do\": \"propose\", \"node\": 0, \"value\": \"red\"}}], \"stop\": {{\"events\": 1000}}}}"
     );
-    let scenario = Scenario::from_json(scenario).unwrap();
-    ask(&scenario, question, Order::Breadth, Bounds { states, ..Bounds::NONE }, 1).unwrap()
+    let scenario = Scenario::try_from_json(scenario).unwrap();
+    try_ask(&scenario, question, Order::Breadth, Bounds { states, ..Bounds::NONE }, 1).unwrap()
 }
 
 /// The search finds a counterexample for each broken variant, and none for the correct protocol with the same bounds.

@@ -26,7 +26,7 @@ fn leaders_without_lost_elections(nodes: u8, seed: u64, script: Vec<Value>, stop
         "version": 1, "protocol": "zab", "nodes": nodes, "seed": seed, "script": script, "stop": {"at_ms": stop_ms},
         "network": {"model": "partially-synchronous", "links": "in-order"}
     });
-    let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(scenario.to_string()).unwrap()).unwrap();
     let mut next_message = 0;
     while session.step() {
         let world = session.world();
@@ -123,7 +123,7 @@ fn a_follower_rejoins_after_any_sequence_of_restarts_and_lost_disks() {
             "version": 1, "protocol": "zab", "nodes": 3, "seed": 1, "network": {"model": "partially-synchronous"},
             "clients": {"count": 1, "operations": 5}, "script": script, "stop": {"at_ms": 25_000}
         });
-        let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
+        let mut session = Session::try_new(Scenario::try_from_json(scenario.to_string()).unwrap()).unwrap();
         while session.step() {}
         let applied = |node| session.world().application(n(node)).applied;
         assert!(applied(1) >= 5);

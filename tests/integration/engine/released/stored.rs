@@ -36,8 +36,8 @@ const CORRECTED_RUNS: [(&str, u32, &str); 1] = [
     ("02cb6b6a87b8887d", 2741, "eb56c54c2312dce4"),
 ];
 
-fn assert_same_run(recording: Result<Recording, String>, line: &Value, name: &str) {
-    let session = recording.and_then(Session::open).unwrap_or_else(|why| panic!("{name}: {why}"));
+fn assert_same_run(recording: Recording, line: &Value, name: &str) {
+    let session = Session::open(recording).expect(name);
     let run = (json!(session.world().events()), json!(format!("{:016x}", session.world().trace().hash())));
     let expected = match CORRECTED_RUNS.iter().find(|(released_hash, ..)| line["hash"] == *released_hash) {
         Some((_, events, hash)) => (json!(events), json!(hash)),
@@ -51,7 +51,8 @@ fn stored_scenarios_give_the_same_runs() {
     let lines = stored("scenarios.jsonl");
     assert!(lines.len() >= 373);
     for line in &lines {
-        assert_same_run(Scenario::from_json(line["file"].to_string()).map(Recording::new), line, text(&line["name"]));
+        let name = text(&line["name"]);
+        assert_same_run(Recording::new(Scenario::try_from_json(line["file"].to_string()).expect(name)), line, name);
     }
 }
 
@@ -61,7 +62,7 @@ fn stored_links_give_the_same_runs() {
     assert!(lines.len() >= 109);
     for line in &lines {
         let link = text(&line["link"]);
-        assert_same_run(link::decode(link).map(|(recording, _)| recording), line, link);
+        assert_same_run(link::decode(link).expect(link).0, line, link);
     }
 }
 
@@ -70,8 +71,8 @@ fn stored_lessons_play() {
     let lines = stored_documents("lesson");
     assert!(lines.len() >= 79);
     for line in &lines {
-        let played = Lesson::from_json(&line["file"].to_string()).and_then(|lesson| lesson.check());
-        assert_eq!(played, Ok(()), "{}", line["file"]["id"]);
+        let played = Lesson::from_json(&line["file"].to_string()).map(|lesson| lesson.check());
+        assert_eq!(played, Ok(Ok(())), "{}", line["file"]["id"]);
     }
     let count_lessons = |line: &Value| {
         let collection = Collection::from_json(&line["file"].to_string()).unwrap();

@@ -55,7 +55,7 @@ fn only_an_accept_that_arrives_is_too_late() {
 
 #[test]
 fn an_overtaken_proposer_is_no_old_leader() {
-    let scenario = Scenario::from_json(
+    let scenario = Scenario::try_from_json(
         r#"{"version": 1, "protocol": "paxos", "nodes": 3, "network": {"model": "asynchronous", "scheduler": "manual"},
             "script": [{"do": "propose", "node": 0, "value": "red", "retry": false},
                        {"do": "deliver", "match": {"kind": "Prepare", "from": 0, "to": 1}},
@@ -65,9 +65,9 @@ fn an_overtaken_proposer_is_no_old_leader() {
                        {"do": "deliver", "match": {"kind": "Promise", "to": 2}}],
             "stop": {"at_ms": 500}}"#,
     );
-    let mut session = Session::new(scenario.unwrap()).unwrap();
+    let mut session = Session::try_new(scenario.unwrap()).unwrap();
     session.run();
     let request = Request { kind: Some(Kind::Rows), ..Request::default() };
-    let svg = Figure::of(&session, 0, &request).unwrap().svg();
+    let svg = Figure::try_of(&session, 0, &request).unwrap().svg();
     assert!(svg.contains("overtaken") && !svg.contains("leader"));
 }

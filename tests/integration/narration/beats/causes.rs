@@ -160,7 +160,7 @@ pub fn losses(witness: &Witness, beats: &[Beat]) -> Checked {
 fn fault_free_run(id: &str, nodes: u8) -> Session {
     let scenario =
         setup::with_model(&setup::with_protocol(&setup::opening(), registry::find(id).unwrap()), Model::Synchronous);
-    let mut session = Session::new(Scenario { nodes, ..scenario }).unwrap();
+    let mut session = Session::try_new(Scenario { nodes, ..scenario }).unwrap();
     session.start_nodes();
     if session.scenario().protocol.problem != Problem::Consensus {
         session.advance(setup::OPENING_US);
@@ -184,7 +184,7 @@ fn act(session: &mut Session, verb: Verb) {
 
 #[test]
 fn a_candidate_counts_the_votes_that_have_arrived_and_a_cut_names_those_that_it_stops() {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     let leader = session.world().leaderships().last().unwrap().node;
     act(&mut session, Verb::Crash { node: leader });
@@ -215,7 +215,7 @@ fn an_epoch_of_the_floodset_log_is_told_round_by_round() {
     go_to(&mut session, " commits ");
     let names: Vec<String> = narrate(&session, 2000).into_iter().map(|beat| beat.name).collect();
     let first = names.iter().position(|name| name.starts_with("round 1 ")).unwrap();
-    let rounds = session.world().faults().unwrap() + 1;
+    let rounds = session.world().tolerated_faults().unwrap() + 1;
     assert!((0..rounds).all(|nth| names[first + nth].starts_with(&format!("round {} ", nth + 1))), "{names:#?}");
     assert!(names[first + rounds].contains(" commits "), "{names:#?}");
 }
@@ -302,7 +302,7 @@ fn the_logs_show_the_command_that_a_beat_speaks_of() {
 
 #[test]
 fn after_a_heal_the_page_tells_what_becomes_of_the_entries_of_the_old_leader() {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     let leader = session.world().leaderships().last().unwrap().node;
     act(&mut session, Verb::Partition { groups: vec![NodeSet::of(leader)] });
@@ -311,7 +311,7 @@ fn after_a_heal_the_page_tells_what_becomes_of_the_entries_of_the_old_leader() {
         Player::new(session, ViewOptions { columns: 12, details: None, top: 0, perspective: None }, || 0.0);
     player.play();
     assert!(player.act(Action::Step(Verb::Heal)));
-    let titles = crate::beats::telling::frames(&mut player, |player| !player.told().is_empty());
+    let titles = crate::beats::telling::frames(&mut player, |player| !player.narrated_beats().is_empty());
     assert_eq!(titles.last(), Some(&format!("{leader} removes entries.")), "{titles:#?}");
     assert!(player.playing());
 }

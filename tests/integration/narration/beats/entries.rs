@@ -148,7 +148,7 @@ fn a_node_that_catches_up_has_the_committed_entries() {
 
 #[test]
 fn an_entry_of_an_older_term_is_committed_by_the_no_op_of_the_leader() {
-    let scenario = Scenario::from_json(
+    let scenario = Scenario::try_from_json(
         r#"{"version": 1, "protocol": "raft", "nodes": 3, "seed": 113, "settings": {"pre_vote": false, "check_quorum": false},
             "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
             "clients": {"count": 3, "operations": 1000000, "state_machine": "log", "think_ms": 500, "timeout_ms": 300, "asks_all": true},
@@ -156,7 +156,7 @@ fn an_entry_of_an_older_term_is_committed_by_the_no_op_of_the_leader() {
                        {"at_ms": 1372.404, "do": "crash", "node": 0}],
             "stop": {"at_ms": 4000}}"#,
     );
-    let mut session = Session::new(scenario.unwrap()).unwrap();
+    let mut session = Session::try_new(scenario.unwrap()).unwrap();
     session.start_nodes();
     let beats = narrate(&session, 500);
     let commit = beats.iter().find(|beat| beat.name.starts_with("n1 commits")).unwrap();

@@ -127,7 +127,8 @@ fn with_too_many_liars_both_commands_pass_both_rounds() {
 #[test]
 fn making_the_leader_byzantine_is_narrated_in_every_protocol() {
     for id in LOGS.into_iter().chain(["pbft"]) {
-        let mut session = Session::new(setup::with_protocol(&setup::opening(), registry::find(id).unwrap())).unwrap();
+        let mut session =
+            Session::try_new(setup::with_protocol(&setup::opening(), registry::find(id).unwrap())).unwrap();
         session.advance(setup::OPENING_US);
         let session = Session::open(setup::liars::with_lying_leader(&session).unwrap()).unwrap();
         assert_eq!(examine(id, &session, &mut BTreeMap::new()), [""; 0]);
@@ -162,7 +163,7 @@ fn the_beats_of_random_runs_with_liars_are_true() {
             setup::set(&mut scenario, setting.name, SettingValue::Integer(value));
         }
         // Some randomly generated settings do not allow Byzantine nodes.
-        let Ok(mut session) = Session::new(scenario) else { continue };
+        let Ok(mut session) = Session::try_new(scenario) else { continue };
         session.start_nodes();
         wrong.extend(examine(&format!("seed {seed} ({id})"), &session, &mut counts));
     }

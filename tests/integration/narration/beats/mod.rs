@@ -56,7 +56,7 @@ fn examine_with(protocols: &[&str], check: Check) {
 
 /// Returns a shipped scenario at the moment at which it opens.
 fn opened(stem: &str) -> Session {
-    let mut session = Session::new(library::find(stem).expect(stem).scenario().unwrap()).unwrap();
+    let mut session = Session::try_new(library::find(stem).expect(stem).try_scenario().unwrap()).unwrap();
     moment::open(&mut session);
     session
 }

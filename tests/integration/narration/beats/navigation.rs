@@ -13,7 +13,7 @@ use consensus_views::setup;
 /// Returns the run with which a protocol opens on the page.
 fn player(id: &str) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let session = Session::new(setup::first_run(&setup::opening(), registry::find(id).unwrap())).unwrap();
+    let session = Session::try_new(setup::first_run(&setup::opening(), registry::find(id).unwrap())).unwrap();
     let mut player = Player::new(session, options, || 0.0);
     player.rewind();
     player.skip_beginning();
@@ -71,7 +71,7 @@ fn a_bookmark_leads_back_to_its_beat_in_the_run_of_a_link() {
             let mut reloaded = player(protocol.id);
             reloaded.open(link::decode(&visited.link().unwrap()).unwrap().0).unwrap();
             reloaded.return_to_beat(bookmark);
-            assert_eq!(reloaded.told(), visited.told(), "{}", protocol.id);
+            assert_eq!(reloaded.narrated_beats(), visited.narrated_beats(), "{}", protocol.id);
             assert_eq!(reloaded.view().headline.title, visited.view().headline.title, "{}", protocol.id);
             reloaded.seek(0);
             reloaded.return_to_beat(bookmark);

@@ -123,7 +123,7 @@ pub fn estimate(witness: &Witness, beat: &Beat, reason: &Reason, event: u32) -> 
             let named = NodeId::all(after.scenario().nodes.into())
                 .filter(|other| reason.operands[1].contains(&other.to_string()));
             ensure!(reason.operands[0] == value && named.clone().all(|other| proposes(&other)));
-            ensure!(named.count() <= after.faults().unwrap());
+            ensure!(named.count() <= after.tolerated_faults().unwrap());
         }
         "NOT_ADOPTED" => ensure!(has_seen),
         _ => ensure!(!has_seen && reason.operands.iter().all(|operand| operand.is_empty() || *operand == value)),

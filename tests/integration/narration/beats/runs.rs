@@ -11,7 +11,7 @@ use consensus_engine::swarm;
 /// Returns the run of a seed, with its cursor where the narration starts.
 pub fn of(protocol: &'static AnyProtocol, seed: u64) -> Session {
     let mut random = Random::stream(seed, 2);
-    let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+    let mut session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
     session.start_nodes();
     let start = session.world().events() + (random.below(3) * random.below(500)) as u32;
     session.seek(start);

@@ -15,7 +15,7 @@ const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
 
 fn player(scenario: Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
+    let mut player = Player::new(Session::try_new(scenario).unwrap(), options, || 0.0);
     player.run_to(setup::OPENING_US);
     while leader(&player).is_none() {
         player.step();
@@ -57,7 +57,7 @@ fn cursor_and_title(player: &mut Player) -> (u32, String) {
 pub fn frames(player: &mut Player, should_continue: fn(&Player) -> bool) -> Vec<String> {
     let mut titles = Vec::new();
     for frame in 0..10_000 {
-        titles.extend(player.told().last().map(|beat| beat.title()));
+        titles.extend(player.narrated_beats().last().map(|beat| beat.title()));
         if !should_continue(player) {
             titles.dedup();
             return titles;
@@ -99,7 +99,7 @@ fn an_election_is_narrated_automatically_and_then_playback_continues() {
         let mut player = player(setup::first_run(&setup::opening(), registry::find(id).unwrap()));
         player.play();
         crash_leader(&mut player);
-        let titles = frames(&mut player, |player| !player.told().is_empty());
+        let titles = frames(&mut player, |player| !player.narrated_beats().is_empty());
         assert!(titles[0].ends_with("has crashed.") && titles.last().unwrap().ends_with("leads."), "{titles:#?}");
         assert!(titles.len() >= 5 && player.playing(), "{titles:#?}");
     }
@@ -188,7 +188,7 @@ fn next_follows_the_command_of_the_visitor() {
     for protocol in registry::ALL.iter().filter(|protocol| protocol.problem != Problem::Consensus) {
         for (later_ms, node) in [(0, None), (37, None), (160, None), (0, Some(NodeId(1))), (85, Some(NodeId(2)))] {
             let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-            let session = Session::new(setup::first_run(&setup::opening(), protocol)).unwrap();
+            let session = Session::try_new(setup::first_run(&setup::opening(), protocol)).unwrap();
             let mut player = Player::new(session, options, || 0.0);
             player.skip_beginning();
             player.run_to(player.shown() + later_ms * 1000);
@@ -218,7 +218,7 @@ fn next_follows_the_command_of_the_visitor() {
 fn after_the_last_beat_of_a_stalled_run_the_headline_explains_the_stall() {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
     let scenario = setup::first_run(&setup::opening(), registry::find("sequencer").unwrap());
-    let mut player = Player::new(Session::new(scenario).unwrap(), options, || 0.0);
+    let mut player = Player::new(Session::try_new(scenario).unwrap(), options, || 0.0);
     player.run_to(setup::OPENING_US);
     assert_eq!(player.show_stall(), None);
     assert!(player.act(Action::Step(Verb::Crash { node: NodeId(0) })));

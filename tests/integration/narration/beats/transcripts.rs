@@ -13,7 +13,7 @@ fn election(protocol: &str, settings: &str) -> Vec<String> {
             "network": {{"model": "synchronous"}}, "clients": {{"count": 1, "operations": 6}},
             "script": [{{"at_ms": 1000, "do": "crash", "node": "leader"}}], "opens_at_ms": 900, "stop": {{"at_ms": 2500}}}}"#
     );
-    let mut session = Session::new(Scenario::from_json(&json).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(&json).unwrap()).unwrap();
     moment::open(&mut session);
     let beats = narrate(&session, 2000);
     let leads = beats.iter().position(|beat| beat.name.ends_with("leads")).unwrap();
@@ -161,7 +161,7 @@ fn a_decision_has_an_arrow_for_each_acceptance_although_the_network_duplicates_t
         let mut scenario = opened("paxos-one-value").scenario().clone();
         (scenario.seed, scenario.network.duplication_ppm) = (seed, 500_000);
         scenario.network.model = consensus_engine::scenario::Model::Asynchronous;
-        let session = Session::new(scenario).unwrap();
+        let session = Session::try_new(scenario).unwrap();
         assert!(
             narrate(&session, 600).iter().any(|beat| beat.sentence.contains("accepted it in ballot")),
             "seed {seed}"
@@ -172,7 +172,7 @@ fn a_decision_has_an_arrow_for_each_acceptance_although_the_network_duplicates_t
 
 /// Starts a scenario and asserts that its beats pass all checks.
 fn started(json: &str) -> Session {
-    let mut session = Session::new(Scenario::from_json(json).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(json).unwrap()).unwrap();
     session.start_nodes();
     assert_eq!(examine("own run", &session, &mut Default::default()), [""; 0]);
     session

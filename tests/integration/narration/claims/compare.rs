@@ -35,7 +35,7 @@ fn disturbed() -> Recording {
 }
 
 fn comparisons() -> [Comparing; 4] {
-    let storm = Recording::new(library::find("storm-raft").unwrap().scenario().unwrap());
+    let storm = Recording::new(library::find("storm-raft").unwrap().try_scenario().unwrap());
     [
         compared(open("C1").recording(), Kind::Protocols),
         compared(disturbed(), Kind::Protocols),
@@ -45,7 +45,7 @@ fn comparisons() -> [Comparing; 4] {
 }
 
 fn replay(scenario: &Scenario, events: u32) -> (Session, Witness) {
-    let (mut session, mut witness) = (Session::new(scenario.clone()).unwrap(), Witness::new(scenario.nodes));
+    let (mut session, mut witness) = (Session::try_new(scenario.clone()).unwrap(), Witness::new(scenario.nodes));
     while session.world().events() < events && session.step() {
         witness.observe(session.world());
     }
@@ -123,7 +123,7 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
                     Reason::Found(ref text) => {
                         let is_slowed = |from| witness.all.iter().any(|to| world.network().slowness(from, to) > 0);
                         (!text.contains("slow") || witness.all.iter().any(is_slowed))
-                            && (!text.contains("link") || !world.network().whole())
+                            && (!text.contains("link") || !world.network().is_fully_connected())
                             && !text.contains("not found")
                     }
                     Reason::AwaitsAll => needs_all,
@@ -161,7 +161,7 @@ fn a_run_says_so_if_its_crash_finds_no_leader() {
     assert_eq!(format!("{when} {why}"), "At 2.2 s: No running node leads at this moment, so none crashes.");
     for comparing in [networks, compared(crash, Kind::Protocols)] {
         for (index, bar) in comparing.comparison.bars.iter().enumerate() {
-            let mut session = Session::new((*bar.scenario).clone()).unwrap();
+            let mut session = Session::try_new((*bar.scenario).clone()).unwrap();
             session.advance(2_500_000);
             let crashes = session.world().trace().events.iter().any(|event| event.kind == EventKind::Crash);
             assert_eq!(internal::missed_faults(&comparing, index).is_empty(), crashes, "{}", bar.scenario.protocol.id);
@@ -177,7 +177,7 @@ fn a_lasting_stall_outlasts_its_comparison() {
             if comparing.stalls(index).last().is_some_and(|stall| stall.is_lasting) {
                 let mut scenario = (*bar.scenario).clone();
                 scenario.stop.at_us = Some(2 * comparing.comparison.span);
-                let mut session = Session::new(scenario).unwrap();
+                let mut session = Session::try_new(scenario).unwrap();
                 session.run();
                 assert_eq!(session.world().max_delivered_index(), bar.confirmed, "{}", bar.scenario.protocol.id);
                 lasting += 1;
@@ -199,7 +199,7 @@ fn a_replica_that_cannot_recover_is_the_reason_of_its_stall() {
 #[test]
 fn against_the_adversary_only_the_protocols_without_a_leader_are_not_stalled() {
     let raft = setup::run_of(registry::find("raft").unwrap(), Model::Asynchronous, 5, 113);
-    let mut session = Session::new(raft).unwrap();
+    let mut session = Session::try_new(raft).unwrap();
     session.advance(2_200_000);
     assert!(session.perform(Verb::StartAdversary));
     let mut comparing = Comparing::new(session.recording(), Kind::Protocols).unwrap();
@@ -211,7 +211,7 @@ fn against_the_adversary_only_the_protocols_without_a_leader_are_not_stalled() {
 
 #[test]
 fn the_crash_of_a_leader_stops_only_lamport_for_ever() {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     let node = session.world().leaderships().last().unwrap().node;
     assert!(session.perform(Verb::Crash { node }));
@@ -229,9 +229,9 @@ fn the_crash_of_a_leader_stops_only_lamport_for_ever() {
 
 #[test]
 fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
-    let shipped = |stem| Recording::new(library::find(stem).unwrap().scenario().unwrap());
+    let shipped = |stem| Recording::new(library::find(stem).unwrap().try_scenario().unwrap());
     let visitor = setup::liars::with_lying_leader(&session).unwrap();
     for recording in [visitor, shipped("raft-lying-leader"), shipped("pbft-lying-primary")] {
         let comparing = compared(recording, Kind::Protocols);
@@ -242,7 +242,7 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
         assert!(forked.starts_with("Multi-Paxos, Raft, Zab") && forked.contains("Viewstamped Replication"), "{forked}");
         assert_eq!(title, format!("The logs diverge in {forked}, but not in PBFT."));
         for (index, bar) in comparing.comparison.bars.iter().enumerate() {
-            let mut session = Session::new((*bar.scenario).clone()).unwrap();
+            let mut session = Session::try_new((*bar.scenario).clone()).unwrap();
             session.start_nodes();
             while session.world().byzantine_nodes().is_empty() && session.step() {}
             let liar = session.world().byzantine_nodes().iter().next().unwrap();

@@ -204,8 +204,8 @@ fn last_commit(moment: &Moment<'_>) -> Checked {
 fn a_guarantee_that_is_not_promised_says_first_what_has_happened() {
     use consensus_narration::details::properties::Properties;
     use consensus_narration::details::words::internal::status;
-    let scenario = consensus_engine::scenario::library::find("fifo-two-orders").unwrap().scenario().unwrap();
-    let mut session = consensus_engine::session::Session::new(scenario).unwrap();
+    let scenario = consensus_engine::scenario::library::find("fifo-two-orders").unwrap().try_scenario().unwrap();
+    let mut session = consensus_engine::session::Session::try_new(scenario).unwrap();
     session.run();
     let lines = Properties::of(&session, None).lines;
     let of = |name| status(lines.iter().find(|line| line.name == name).unwrap(), session.scenario().protocol.problem);

@@ -12,13 +12,13 @@ use consensus_views::setup;
 
 /// Returns a shipped run without its title, which would replace the generated headline.
 fn untitled(name: &str) -> Session {
-    let scenario = library::find(name).unwrap().scenario().unwrap();
-    Session::new(Scenario { title: String::new(), ..scenario }).unwrap()
+    let scenario = library::find(name).unwrap().try_scenario().unwrap();
+    Session::try_new(Scenario { title: String::new(), ..scenario }).unwrap()
 }
 
 /// Runs a scenario for three seconds, and returns it with its latest leader.
 fn run_with_leader(scenario: Scenario) -> (Session, NodeId) {
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     session.advance(3_000_000);
     let leader = session.world().leaderships().last().unwrap().node;
     (session, leader)
@@ -78,7 +78,7 @@ fn a_slowed_node_is_not_counted_as_a_spare_one() {
 fn an_answer_that_was_sent_before_its_question_arrived_is_not_passed_off_as_a_reply() {
     for is_slowed in [false, true] {
         let scenario = setup::run_of(registry::find("causal").unwrap(), Model::Synchronous, 4, 113);
-        let mut session = Session::new(scenario).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.advance(50_000);
         if is_slowed {
             assert!(session.perform(Verb::Slow { node: NodeId(0), by_us: 200_000 }));
@@ -157,13 +157,17 @@ fn the_tour_waits_for_a_replica_to_recover_before_it_cuts_the_network() {
 fn a_quorum_counts_members_only() {
     let scenario = r#"{"version": 1, "protocol": "raft", "nodes": 4, "settings": {"initial_members": 3},
         "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 20000}}"#;
-    assert_says(&mut run_with_leader(Scenario::from_json(scenario).unwrap()).0, &["two of the three nodes"], &["four"]);
+    assert_says(
+        &mut run_with_leader(Scenario::try_from_json(scenario).unwrap()).0,
+        &["two of the three nodes"],
+        &["four"],
+    );
 }
 
 #[test]
 fn a_command_of_an_earlier_term_waits_for_a_new_one() {
-    let scenario = library::bug("raft", "commit-older-term").unwrap().scenario().unwrap();
-    let mut session = Session::new(Scenario { variant: "correct", title: String::new(), ..scenario }).unwrap();
+    let scenario = library::bug("raft", "commit-older-term").unwrap().try_scenario().unwrap();
+    let mut session = Session::try_new(Scenario { variant: "correct", title: String::new(), ..scenario }).unwrap();
     session.run();
     assert_says(
         &mut session,
@@ -182,7 +186,7 @@ fn each_network_is_named_as_a_cause() {
             (Model::PartiallySynchronous, "Make the network unstable", "The network is unstable, and", "GST has come"),
             (Model::Asynchronous, "Add an adversary", "An adversary stalls the log", "usually"),
         ] {
-            let mut session = Session::new(run(model)).unwrap();
+            let mut session = Session::try_new(run(model)).unwrap();
             session.advance(12_000_000);
             let follow = |session: &mut Session, label: Option<&str>| {
                 let suggestions = view(session).headline.account.suggestions.clone();
@@ -235,7 +239,7 @@ fn a_run_without_a_decision_says_why_it_stops() {
 fn an_expectation_that_fails_is_the_headline() {
     let scenario = r#"{"version": 1, "protocol": "raft", "nodes": 3, "network": {"model": "partially-synchronous"},
         "script": [{"at_ms": 5000, "do": "expect", "that": {"node": 0, "delivered": "x"}}], "stop": {"at_ms": 6000}}"#;
-    let mut session = Session::new(Scenario::from_json(scenario).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(scenario).unwrap()).unwrap();
     session.run();
     assert_says(&mut session, &["This is not what the scenario expects.", "at 5000 ms: n0 has delivered x"], &[]);
 }

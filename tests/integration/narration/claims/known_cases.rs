@@ -120,7 +120,7 @@ fn a_crashed_node_is_not_said_to_follow() {
 #[test]
 fn two_nodes_are_both() {
     let paxos = setup::with_protocol(&setup::opening(), registry::find("paxos").unwrap());
-    let mut session = Session::new(setup::resized(&paxos, 2)).unwrap();
+    let mut session = Session::try_new(setup::resized(&paxos, 2)).unwrap();
     session.run();
     let title = view(&mut session).headline.title.clone();
     assert!(["Both decided red.", "Both decided blue."].contains(&&*title), "{title}");
@@ -128,8 +128,8 @@ fn two_nodes_are_both() {
 
 #[test]
 fn the_title_of_an_author_stays() {
-    let scenario = Scenario::from_json(include_str!("own-headline.json")).unwrap();
-    let mut session = Session::new(scenario.clone()).unwrap();
+    let scenario = Scenario::try_from_json(include_str!("own-headline.json")).unwrap();
+    let mut session = Session::try_new(scenario.clone()).unwrap();
     for at in (950_000..4_000_000).step_by(50_000) {
         session.advance(at);
         assert_eq!(view(&mut session).headline.title, scenario.title, "at {at} µs");

@@ -37,7 +37,7 @@ fn run(protocol: &str, manual: bool, extra_fields: &str, script: &str) -> Sessio
         r#"{{"version": 1, "protocol": "{protocol}", "nodes": 5, "seed": 1, {extra_fields} "network": {{"model": {network}}},
         "script": [{script}], "stop": {{"at_ms": 5000}}}}"#
     );
-    let mut session = Session::new(Scenario::from_json(&scenario).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(&scenario).unwrap()).unwrap();
     session.run();
     session
 }
@@ -60,7 +60,7 @@ fn the_sets_of_floodset_only_grow() {
 fn a_hidden_value_has_its_true_cause() {
     let hidden = knowledge(&mut open("L3")).concealment.clone().unwrap();
     assert!(hidden.crashed.is_empty() && !hidden.late.is_empty(), "{hidden:?}");
-    let mut session = Session::new(library::shipped("floodset-rounds").unwrap().scenario().unwrap()).unwrap();
+    let mut session = Session::try_new(library::shipped("floodset-rounds").unwrap().try_scenario().unwrap()).unwrap();
     session.run();
     let hidden = knowledge(&mut session).concealment.clone().unwrap();
     assert_eq!((hidden.from, hidden.rounds, hidden.crashed), (NodeId(3), 2, NodeSet(0b11)));
@@ -157,7 +157,7 @@ fn an_unknown_protocol_gets_neutral_sentences() {
         id: "unknown",
         ..**AnyProtocol::of::<primary_backup::PrimaryBackup>()
     };
-    assert_eq!(protocols::find(&unknown).id, "");
+    assert_eq!(protocols::view(&unknown).id, "");
     let mut session = primary_backup::run().unwrap();
     let mut said = BTreeSet::new();
     for event in 0..120 {

@@ -37,7 +37,7 @@ pub fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
 fn run(ms: u64, mut fields: Value) -> Session {
     fields["version"] = 1.into();
     fields["stop"] = json!({"at_ms": 600_000});
-    let mut session = Session::new(Scenario::from_json(fields.to_string()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(fields.to_string()).unwrap()).unwrap();
     session.advance(ms * 1000);
     session
 }
@@ -185,7 +185,7 @@ fn a_duel_is_named_although_no_proposer_gets_its_promises() {
     let text = json!({"version": 1, "protocol": "paxos", "nodes": 3, "stop": {"events": 400},
         "network": {"model": "asynchronous", "min_ms": 1, "scheduler": "adversary"},
         "script": [{"do": "crash", "node": 2}, {"do": "propose", "node": 0, "value": "tea"}, {"do": "propose", "node": 1, "value": "coffee"}]});
-    let mut session = Session::new(Scenario::from_json(text.to_string()).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(text.to_string()).unwrap()).unwrap();
     session.run();
     assert!(stall(&session).to_string().contains("n0 and n1 preempt each other"), "{}", stall(&session));
 }

@@ -11,7 +11,7 @@ use consensus_views::setup;
 use test_support::ensure;
 
 fn opened(scenario: Scenario) -> Session {
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     moment::open(&mut session);
     session
 }
@@ -30,7 +30,7 @@ fn press(mut session: Session) -> Result<Session, String> {
             ensure!(actions.into_iter().all(|action| session.act(action)), "“{}” has no effect", suggestion.label);
             Ok(session)
         }
-        Try::Open(name) => Ok(opened(library::shipped(name).unwrap().scenario().unwrap())),
+        Try::Open(name) => Ok(opened(library::shipped(name).unwrap().try_scenario().unwrap())),
         Try::NextSeed => Ok(opened(Scenario { seed: scenario.seed + 1, ..scenario })),
         other => Err(format!("“{}” does {other:?}", suggestion.label)),
     }

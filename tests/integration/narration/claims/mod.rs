@@ -214,7 +214,7 @@ fn what_is_said_about_long_stalls_is_true() {
         causes.append(&mut findings.examine_long_wait(case));
     }
     let two_primaries_down = include_str!("../../simulation/testdata/stalls/vr-time-out-again.json");
-    for scenario in [steady::rejected_pre_vote(), Scenario::from_json(two_primaries_down).unwrap()] {
+    for scenario in [steady::rejected_pre_vote(), Scenario::try_from_json(two_primaries_down).unwrap()] {
         visitor::watch(scenario, |moment| {
             findings.examine(moment);
             causes.extend(moment.view.headline.stalled);
@@ -267,7 +267,7 @@ fn what_the_shipped_scenarios_say_at_their_end_is_true() {
     use consensus_engine::scenario::library;
     let mut findings = Findings::default();
     for shipped in library::all().chain(library::BUGS) {
-        visitor::watch(shipped.scenario().unwrap(), |moment| findings.examine(moment));
+        visitor::watch(shipped.try_scenario().unwrap(), |moment| findings.examine(moment));
     }
     findings.assert_none();
     assert!(findings.checked.contains_key("Verdict::Disagree"));

@@ -151,7 +151,7 @@ pub fn keeps_bounds_since(moment: &Moment<'_>, since: Option<u64>) -> Checked {
     use EventKind::*;
     let Moment { world, witness, .. } = *moment;
     let config = world.scenario().network;
-    ensure!(!is_unstable(world) && world.network().whole() && witness.paused.is_empty());
+    ensure!(!is_unstable(world) && world.network().is_fully_connected() && witness.paused.is_empty());
     ensure!(!is_slowed(world, config.delta_us - config.min_us));
     let faults = times(world, &[Partition, Cut, Pause, Skew, Destabilize]);
     ensure!(faults.iter().all(|at| Some(*at) <= since), "a fault has come later");

@@ -129,7 +129,7 @@ fn a_stable_network_promises_nothing_while_another_obstacle_remains() {
             "version": 1, "protocol": protocol, "nodes": 3, "seed": 1, "script": script, "stop": {"at_ms": 9000},
             "network": {"model": "partially-synchronous", "gst_ms": 5000}
         });
-        let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
+        let mut session = Session::try_new(Scenario::try_from_json(scenario.to_string()).unwrap()).unwrap();
         session.play(3000, 1000);
         let ending = Stall::of(session.world(), session.diagnosis().as_ref()).unwrap().explanation.ending;
         assert!(ending.contains(expected), "{script}: {ending}");

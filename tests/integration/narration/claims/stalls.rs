@@ -11,7 +11,7 @@ use consensus_player::timeline;
 use serde_json::{Value, json};
 
 fn run(file: &str) -> Session {
-    Session::open(Recording::new(Scenario::from_json(file).unwrap())).unwrap()
+    Session::open(Recording::new(Scenario::try_from_json(file).unwrap())).unwrap()
 }
 
 fn case(name: &str) -> Session {
@@ -32,7 +32,7 @@ fn the_headline_names_disks_timeouts_and_a_primary_that_only_sends() {
 #[test]
 fn a_synchronous_network_does_not_excuse_a_short_timeout() {
     let file = include_str!("../../simulation/testdata/stalls/synchronous-cannot-know.json");
-    let mut session = Session::new(Scenario::from_json(file).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(file).unwrap()).unwrap();
     session.advance(4_700_000);
     let mut story = Story::new(&session, session.world().events()..u32::MAX);
     let texts: Vec<String> = (0..20).filter_map(|index| Some(story.get(index)?.sentence.clone())).collect();
@@ -42,7 +42,7 @@ fn a_synchronous_network_does_not_excuse_a_short_timeout() {
 
 #[test]
 fn clients_of_an_old_leader_are_the_cause_of_a_split_brain_stall() {
-    let mut session = Session::new(library::find("raft-split-brain").unwrap().scenario().unwrap()).unwrap();
+    let mut session = Session::try_new(library::find("raft-split-brain").unwrap().try_scenario().unwrap()).unwrap();
     session.advance(5_000_000);
     assert_says(&mut session, &["n4 still leads without a quorum, and no command reaches a leader that has one."], &[]);
 }

@@ -154,7 +154,7 @@ fn a_stall_keeps_its_text_while_the_visitor_does_nothing() {
 fn running(protocol: &str, model: Model) -> Session {
     let mut scenario = setup::run_of(registry::find(protocol).unwrap(), model, 5, 113);
     setup::set_late_messages(&mut scenario, None);
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     session.advance(setup::OPENING_US);
     session
 }
@@ -217,13 +217,13 @@ fn a_crashed_primary_of_the_next_view_is_the_cause() {
 fn short_timeouts_have_one_explanation_and_one_remedy() {
     let mut scenario = running("zab", Model::PartiallySynchronous).scenario().clone();
     (scenario.network.min_us, scenario.network.delta_us) = (700_000, 900_000);
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     session.advance(4_000_000);
     let texts = texts_during(&mut session, 3_000_000);
     assert!(texts.len() == 1 && texts[0].contains("Timeouts are too short"), "{texts:#?}");
     let remedy = view(&mut session).headline.suggestion.clone().unwrap();
     let Try::RestartWith(setting) = remedy.what else { panic!("{remedy:?}") };
-    let mut repaired = Session::new(with_longer_timeouts(session.scenario(), setting)).unwrap();
+    let mut repaired = Session::try_new(with_longer_timeouts(session.scenario(), setting)).unwrap();
     repaired.advance(60_000_000);
     assert!(repaired.world().max_delivered_index() > 0, "{:?}", repaired.scenario().settings);
 }
@@ -231,12 +231,12 @@ fn short_timeouts_have_one_explanation_and_one_remedy() {
 /// Returns a run of Raft in which one follower hears the old leader, and reaches two nodes that do not.
 pub fn rejected_pre_vote() -> Scenario {
     let file = include_str!("../../simulation/testdata/verdicts/bridge-rejects.json");
-    Scenario { title: String::new(), ..Scenario::from_json(file).unwrap() }
+    Scenario { title: String::new(), ..Scenario::try_from_json(file).unwrap() }
 }
 
 #[test]
 fn the_page_and_the_report_name_a_rejected_pre_vote() {
-    let mut session = Session::new(rejected_pre_vote()).unwrap();
+    let mut session = Session::try_new(rejected_pre_vote()).unwrap();
     session.advance(2_000_000);
     let texts = texts_during(&mut session, 13_000_000);
     let cause = "n0 still hears the old leader n3, so it rejects the pre-votes of n1 and n2.";

@@ -214,7 +214,7 @@ fn the_storyboards_of_random_visitors_are_true() {
 }
 
 fn figure_8() -> Session {
-    Session::open(Recording::new(library::find("raft-figure-8").unwrap().scenario().unwrap())).unwrap()
+    Session::open(Recording::new(library::find("raft-figure-8").unwrap().try_scenario().unwrap())).unwrap()
 }
 
 #[test]
@@ -242,7 +242,8 @@ fn the_best_figure_covers_the_whole_scenario_even_at_its_start() {
     // The best figure is a diagram if the range has no fault, or if an option applies only to diagrams.
     let before_faults = Request { to: Some(figure::Moment::Event(20)), ..Request::default() };
     assert!(draw(&figure_8(), before_faults, &best).contains("A space–time diagram"));
-    let crashed_from_the_start = Session::new(library::find("pbft-normal-case").unwrap().scenario().unwrap()).unwrap();
+    let crashed_from_the_start =
+        Session::try_new(library::find("pbft-normal-case").unwrap().try_scenario().unwrap()).unwrap();
     assert!(draw(&crashed_from_the_start, Request::default(), &best).contains("A space–time diagram"));
     best.bare = true;
     assert!(draw(&figure_8(), Request::default(), &best).contains("A space–time diagram"));
@@ -255,9 +256,11 @@ fn an_alternative_ending_must_diverge_from_the_run() {
         (options.storyboard, options.otherwise) = (true, Some(other));
         Figure::with(&figure_8(), 0, &Request::default(), &options).err().unwrap()
     };
-    assert!(error(figure_8().recording()).contains("do not part"));
+    assert!(error(figure_8().recording()).to_string().contains("do not part"));
     assert!(
-        error(Recording::new(library::find("paxos-two-phases").unwrap().scenario().unwrap())).contains("begins like")
+        error(Recording::new(library::find("paxos-two-phases").unwrap().try_scenario().unwrap()))
+            .to_string()
+            .contains("begins like")
     );
 }
 
@@ -270,7 +273,7 @@ fn a_dropped_message_is_told_and_a_rewritten_command_is_another_entry() {
         {"do": "fire", "node": 1, "timer": "Election"}, {"do": "settle"},
         {"do": "propose", "node": 1, "value": "red"}, {"do": "settle"},
         {"do": "heal"}, {"do": "fire", "node": 1, "timer": "Heartbeat"}, {"do": "settle"}]}"#;
-    let session = Session::open(Recording::new(Scenario::from_json(json).unwrap())).unwrap();
+    let session = Session::open(Recording::new(Scenario::try_from_json(json).unwrap())).unwrap();
     let figure = svg(&session, &mut Options::default()).replace('\u{a0}', " ");
     assert!(figure.contains("AppendEntries from n0 to n1 is dropped"), "{figure}");
     assert!(figure.contains("n0 drops the uncommitted entry 1 (red)"), "{figure}");
@@ -278,7 +281,8 @@ fn a_dropped_message_is_told_and_a_rewritten_command_is_another_entry() {
 
 /// Returns the sentence under the last panel of the run in which a committed entry is lost.
 fn loss_of_a_committed_entry() -> String {
-    let mut session = Session::new(library::find("raft-commit-older-term").unwrap().scenario().unwrap()).unwrap();
+    let mut session =
+        Session::try_new(library::find("raft-commit-older-term").unwrap().try_scenario().unwrap()).unwrap();
     session.run();
     let figure = svg(&session, &mut Options::default()).replace('\u{a0}', " ");
     figure.split("(d) The nodes disagree. ").nth(1).unwrap().split(". ").next().unwrap().to_owned()
@@ -300,7 +304,7 @@ fn a_disagreement_is_told_after_the_drop_that_leads_to_it() {
 
 #[test]
 fn a_late_acceptance_is_told_without_the_earlier_ones() {
-    let mut session = Session::new(library::find("paxos-two-phases").unwrap().scenario().unwrap()).unwrap();
+    let mut session = Session::try_new(library::find("paxos-two-phases").unwrap().try_scenario().unwrap()).unwrap();
     let accepted = |world: &World| {
         let has =
             |node| world.cluster().data(node).iter().any(|(name, field)| *name == "maxVal" && field.value().is_some());

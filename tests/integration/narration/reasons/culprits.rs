@@ -60,7 +60,7 @@ fn with_faults(protocol: &'static AnyProtocol, seed: u64, injected: &[FaultKind]
     let all = NodeId::all(scenario.nodes.into());
     let variant = protocol.variants.get(random.below(protocol.variants.len().max(1) as u64) as usize);
     // Some settings rule out Byzantine nodes or a variant.
-    let accepted = |new: Scenario, old: Scenario| if Session::new(new.clone()).is_ok() { new } else { old };
+    let accepted = |new: Scenario, old: Scenario| if Session::try_new(new.clone()).is_ok() { new } else { old };
     if let Some(variant) = variant.filter(|_| has(FaultKind::Variant)) {
         scenario = accepted(Scenario { variant: variant.id, ..scenario.clone() }, scenario);
     }
@@ -150,7 +150,7 @@ fn a_random_run_does_not_violate_the_same_property_without_what_is_blamed() {
 fn a_shipped_run_blames_its_missing_rule_or_what_it_is_about() {
     let mut others = Vec::new();
     for shipped in library::all().chain(library::BUGS) {
-        let mut scenario = shipped.scenario().unwrap();
+        let mut scenario = shipped.try_scenario().unwrap();
         let world = run(&scenario);
         match &Culprit::all(&world)[..] {
             [] => assert!(violated(&world).is_empty(), "{}", shipped.stem),
@@ -231,7 +231,7 @@ fn the_page_names_a_rule_only_behind_a_violation_that_it_causes() {
         let world = run(scenario);
         Culprit::rule_behind(&world, BrokenGuarantee::of(&world).unwrap().event).is_some()
     };
-    assert!(names_rule(&library::bug("raft", "commit-older-term").unwrap().scenario().unwrap()));
+    assert!(names_rule(&library::bug("raft", "commit-older-term").unwrap().try_scenario().unwrap()));
     assert!(!names_rule(&wiped("raft", "commit-older-term", json!({}))));
 }
 

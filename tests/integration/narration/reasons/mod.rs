@@ -16,7 +16,8 @@ fn effort(quick: u64, full: u64) -> TestEffort {
 }
 
 fn start(scenario: &Scenario) -> World {
-    Session::start(Recording::new(scenario.clone())).unwrap_or_else(|error| panic!("{}: {error}", scenario.title))
+    Session::initial_world(Recording::new(scenario.clone()))
+        .unwrap_or_else(|error| panic!("{}: {error}", scenario.title))
 }
 
 fn run(scenario: &Scenario) -> World {
@@ -26,7 +27,7 @@ fn run(scenario: &Scenario) -> World {
 }
 
 fn scenario(file: serde_json::Value) -> Scenario {
-    Scenario::from_json(file.to_string()).unwrap()
+    Scenario::try_from_json(file.to_string()).unwrap()
 }
 
 fn violated(world: &World) -> Vec<&'static str> {

@@ -66,7 +66,7 @@ fn check_missing_commands(world: &World, case: &str) -> usize {
 #[test]
 fn a_command_that_is_said_to_be_missing_is_missing() {
     let shipped =
-        library::all().chain(library::BUGS).map(|shipped| (shipped.stem.to_owned(), shipped.scenario().unwrap()));
+        library::all().chain(library::BUGS).map(|shipped| (shipped.stem.to_owned(), shipped.try_scenario().unwrap()));
     let random = registry::ALL.iter().filter(|protocol| protocol.problem != Problem::Consensus).flat_map(|protocol| {
         effort(4, 20).seeds().map(|seed| (format!("{} {seed}", protocol.id), culprits::random(protocol, seed).0))
     });

@@ -9,7 +9,7 @@ use test_support::random_diagrams;
 
 /// Plays the witness, compares the nodes with the rows, and returns the protocol.
 fn replay(diagram: &Diagram, rows: &Diagram) -> Option<&'static str> {
-    let mut session = Session::new(Scenario::from_json(answer(diagram).witness?.scenario).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(answer(diagram).witness?.scenario).unwrap()).unwrap();
     session.run();
     let world = session.world();
     assert!(consensus_engine::internal::failed_step(world).is_none(), "{diagram:?}");

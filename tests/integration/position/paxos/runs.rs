@@ -21,7 +21,7 @@ fn every_state_of_a_random_run_is_possible_and_a_certain_choice_is_the_decision(
             "network": { "model": "asynchronous", "loss": 0.5 },
             "script": (0..nodes).map(propose).collect::<Vec<_>>(), "stop": { "events": 600 },
         });
-        let mut session = Session::new(Scenario::from_json(file.to_string()).unwrap()).unwrap();
+        let mut session = Session::try_new(Scenario::try_from_json(file.to_string()).unwrap()).unwrap();
         let mut certain = None;
         while session.step() {
             let position = Position::capture(session.world()).unwrap();

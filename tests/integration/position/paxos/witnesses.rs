@@ -8,7 +8,7 @@ use consensus_position::internal::*;
 use std::collections::BTreeSet;
 
 fn open(run: &Run) -> Session {
-    let mut session = Session::new(Scenario::from_json(&run.scenario).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(&run.scenario).unwrap()).unwrap();
     session.advance(session.scenario().opens_at_us.unwrap());
     session
 }

@@ -32,7 +32,7 @@ fn random_run(seed: u64) -> Session {
         "network": {"model": "partially-synchronous", "min_ms": 1, "delta_ms": 80},
         "script": script, "stop": {"at_ms": 6000},
     });
-    Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap()
+    Session::try_new(Scenario::try_from_json(scenario.to_string()).unwrap()).unwrap()
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn terms(logs: &Logs) -> Vec<Log> {
 
 /// Plays a run from its file, and returns its last state.
 fn play(run: &Run) -> Logs {
-    let mut session = Session::new(Scenario::from_json(&run.scenario).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(&run.scenario).unwrap()).unwrap();
     session.run();
     assert!(!session.report().violated(), "{}", run.scenario);
     state(session.world()).unwrap()

@@ -16,7 +16,7 @@ fn ids(topics: Vec<&Topic>) -> Vec<&str> {
 #[test]
 fn everything_has_a_topic_and_no_topic_is_empty() {
     let of_scenario = |shipped: &library::Shipped| {
-        (shipped.stem.to_owned(), topics::of_scenario(shipped.stem, &shipped.scenario().unwrap()))
+        (shipped.stem.to_owned(), topics::of_scenario(shipped.stem, &shipped.try_scenario().unwrap()))
     };
     let scenarios: Vec<_> = library::all().chain(library::BUGS).map(of_scenario).collect();
     let challenges: Vec<_> =
@@ -70,7 +70,7 @@ fn every_term_leads_to_a_run_and_to_a_page_that_exist() {
 fn a_term_that_opens_a_broken_variant_says_so() {
     let is_silent = |entry: &&glossary::Entry| {
         let example = entry.example();
-        let scenario = example.scenario.map(|name| library::find(name).unwrap().scenario().unwrap());
+        let scenario = example.scenario.map(|name| library::find(name).unwrap().try_scenario().unwrap());
         scenario.is_some_and(|scenario| scenario.variant != "correct") && !example.note.contains("variant")
     };
     assert_eq!(ENTRIES.iter().filter(is_silent).map(|entry| entry.id).collect::<Vec<_>>(), [""; 0]);
@@ -79,8 +79,8 @@ fn a_term_that_opens_a_broken_variant_says_so() {
 /// Returns the rules applied in the first second after a glossary term's example opens, as "node RULE".
 fn rules(term: &str) -> Vec<String> {
     let scenario =
-        library::find(glossary::find(term).unwrap().example().scenario.unwrap()).unwrap().scenario().unwrap();
-    let mut session = Session::new(scenario.clone()).unwrap();
+        library::find(glossary::find(term).unwrap().example().scenario.unwrap()).unwrap().try_scenario().unwrap();
+    let mut session = Session::try_new(scenario.clone()).unwrap();
     session.advance(scenario.opens_at_us.unwrap());
     let first = session.world().events();
     session.advance(session.world().now() + 1_000_000);

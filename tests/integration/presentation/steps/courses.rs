@@ -31,7 +31,7 @@ fn both_copies_of_a_course_lead_to_one_draft_with_the_solutions() {
     let [lecturers, students] = saved(&course);
     for (first, second) in [(&students, &lecturers), (&lecturers, &students)] {
         let drafts = [(5, outline::reopen(first, &[]).unwrap())];
-        let (key, draft) = outline::on_desk(&outline::reopen(second, &drafts).unwrap(), &drafts).unwrap();
+        let (key, draft) = outline::find_existing_draft(&outline::reopen(second, &drafts).unwrap(), &drafts).unwrap();
         assert_eq!((key, &draft.file), (5, &course.file));
     }
 }
@@ -54,6 +54,6 @@ fn another_version_of_a_course_is_another_draft() {
     for pointer in ["/title", "/challenges/0/title", "/challenges/0/challenges/0/mission"] {
         let mut changed = original.clone();
         changed.set(pointer, json!("Changed"));
-        assert_eq!(outline::on_desk(&changed, &[(2, original.clone())]), None, "{pointer}");
+        assert_eq!(outline::find_existing_draft(&changed, &[(2, original.clone())]), None, "{pointer}");
     }
 }

@@ -11,7 +11,7 @@ use test_support::cases::Case;
 
 pub fn player(scenario: &Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::new(scenario.clone()).unwrap(), options, || 0.0);
+    let mut player = Player::new(Session::try_new(scenario.clone()).unwrap(), options, || 0.0);
     player.start(scenario).unwrap();
     player
 }
@@ -35,7 +35,7 @@ fn scenario(case: Case, random: &mut Random) -> Scenario {
         }
         4 => {
             let all: Vec<_> = library::all().chain(library::BUGS).collect();
-            all[random.below(all.len() as u64) as usize].scenario().unwrap()
+            all[random.below(all.len() as u64) as usize].try_scenario().unwrap()
         }
         model => setup::run_of(protocol, setup::MODELS[model], nodes, seed),
     }

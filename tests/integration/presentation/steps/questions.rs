@@ -68,7 +68,7 @@ fn lessons_from_random_moments_open_there_and_accept_the_proposed_answers() {
             assert_eq!(student.session().world().events(), opened.world().events(), "{context}");
             student.watch(vec![question.until.clone()]);
             assert_eq!(student.view().held, [false], "{context}");
-            student.hurry();
+            student.skip_until_conditions_hold();
             assert_eq!(student.view().held, [true], "{context}");
             let judged = student.session().world();
             assert_eq!(question.right_answers(judged), std::slice::from_ref(&proposal.answer), "{context}");
@@ -160,7 +160,7 @@ fn paxos_asks_for_its_value_only_until_the_stage_shows_it_as_chosen() {
 
 #[test]
 fn a_broken_variant_asks_for_the_property_that_it_violates() {
-    let mut page = player(&library::find("raft-commit-older-term").unwrap().scenario().unwrap());
+    let mut page = player(&library::find("raft-commit-older-term").unwrap().try_scenario().unwrap());
     let asked = proposals(&page).pop().unwrap();
     page.run_to(u64::MAX);
     assert_eq!(asked.right, page.session().world().monitor().violated().unwrap().name);
@@ -172,7 +172,7 @@ fn asks(page: &Player) -> Vec<String> {
 
 #[test]
 fn no_question_asks_for_the_first_of_simultaneous_decisions() {
-    let mut scenario = library::find("floodset-one-round-less").unwrap().scenario().unwrap();
+    let mut scenario = library::find("floodset-one-round-less").unwrap().try_scenario().unwrap();
     let asked = asks(&player(&scenario));
     assert!(!asked.is_empty() && asked.iter().all(|ask| !ask.contains("decide")), "{asked:?}");
 
@@ -185,7 +185,7 @@ fn no_question_asks_for_the_first_of_simultaneous_decisions() {
 
 #[test]
 fn no_node_is_the_first_to_decide_after_another_one_has_decided() {
-    let mut page = player(&library::find("paxos-own-value").unwrap().scenario().unwrap());
+    let mut page = player(&library::find("paxos-own-value").unwrap().try_scenario().unwrap());
     while page.session().world().max_delivered_index() == 0 {
         page.step();
     }
@@ -227,7 +227,10 @@ fn a_run_that_no_scenario_can_hold_is_rejected_with_its_cause() {
         (Action::DeliverMessage { id }, words::DELIVERED_EARLY),
     ] {
         assert!(page.act(action));
-        assert_eq!(Offer::at(page.session(), page.shown()).err().as_deref(), Some(expected));
+        assert_eq!(
+            Offer::at(page.session(), page.shown()).map_err(|error| error.to_string()).err().as_deref(),
+            Some(expected)
+        );
         page.undo();
     }
 }

@@ -30,7 +30,7 @@ fn open_slide(slide: &Value) -> Player {
         Run::Link(text) => player.open(link::decode(text).unwrap().0).unwrap(),
         Run::Scenario(scenario) => player.start(scenario).unwrap(),
     }
-    player.narrate(&run);
+    player.load_slide_narration(&consensus_engine::learning::internal::Slide::of(run.clone()));
     player.begin_slide();
     player
 }
@@ -110,11 +110,11 @@ fn the_default_caption_names_the_run_and_not_one_of_its_moments() {
         page.next_stop();
     }
 
-    let mut page = player(&library::find("floodset-one-round-less").unwrap().scenario().unwrap());
+    let mut page = player(&library::find("floodset-one-round-less").unwrap().try_scenario().unwrap());
     assert_eq!(caption(&page), "FloodSet with one round too few");
     assert!(page.act(Action::Step(Verb::Crash { node: NodeId(1) })));
     assert_eq!(caption(&page), "FloodSet without one rule on three nodes");
-    let changed = slide::with_caption(&json!(link::encode(&page.session().recording()).unwrap())).unwrap();
+    let changed = slide::with_caption(&json!(link::try_encode(&page.session().recording()).unwrap())).unwrap();
     assert_eq!((&changed["caption"], &changed["text"]), (&caption(&page), &Value::Null));
 }
 
@@ -206,7 +206,7 @@ fn the_name_of_a_beat_appears_below_the_title_unless_the_stop_has_a_text() {
 
 #[test]
 fn a_violation_is_appended_to_the_authors_text() {
-    let scenario = library::find("paxos-decide-on-one").unwrap().scenario().unwrap();
+    let scenario = library::find("paxos-decide-on-one").unwrap().try_scenario().unwrap();
     let page = player(&scenario);
     let slide = slide::new(page.session(), page.shown()).unwrap();
     let mut slide = Outline::of(&slide).unwrap().ending_after(&slide, usize::MAX);
@@ -250,7 +250,7 @@ fn a_program_gets_the_runs_of_a_deck_and_a_mistake_in_a_table_is_named() {
         ("definitions", json!([{"term": "A"}]), "definitions[0].text: missing"),
         ("tabel", json!([]), "tabel: unknown field"),
     ] {
-        let error = read(json!([{"caption": "A", field: value}])).unwrap_err();
+        let error = read(json!([{"caption": "A", field: value}])).unwrap_err().to_string();
         assert!(error.starts_with(&format!("scenarios[0].{expected}")), "{error}");
     }
 }

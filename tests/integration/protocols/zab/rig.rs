@@ -33,7 +33,7 @@ pub fn txn(epoch: u32, counter: u32) -> Txn {
 pub fn disk(accepted: u32, current: u32, zxids: &[(u32, u32)]) -> ZabStable {
     let txns: Vec<Txn> = zxids.iter().map(|(epoch, counter)| txn(*epoch, *counter)).collect();
     let mut history = History::default();
-    history.replace_behind(0, &txns);
+    history.replace_after(0, &txns);
     let promised_to = (accepted > 0).then_some(n(0));
     ZabStable { starts: 1, accepted_epoch: accepted, promised_to, current_epoch: current, history }
 }

@@ -20,7 +20,7 @@ fn nodes(nodes: &[u8]) -> NodeSet {
 
 #[test]
 fn the_documented_file_is_read_as_it_says() {
-    let scenario = Scenario::from_json(DOCUMENTED).unwrap();
+    let scenario = Scenario::try_from_json(DOCUMENTED).unwrap();
     let raft = registry::find("raft").unwrap();
     let mut settings =
         vec![("election_timeout_ms", SettingValue::Range(150, 300)), ("pre_vote", SettingValue::Flag(true))];
@@ -215,7 +215,7 @@ fn values_at_their_bounds_are_accepted() {
     read(&step(json!({ "do": "drop", "count": 1_000_000 }))).unwrap();
     let heals = format!("[{}]", vec![r#"{"do":"heal"}"#; 70_000].join(","));
     let file = smallest().to_string().replacen('{', &format!(r#"{{"script":{heals},"#), 1);
-    assert_eq!(Scenario::from_json(file).unwrap().script.len(), 70_000);
+    assert_eq!(Scenario::try_from_json(file).unwrap().script.len(), 70_000);
 }
 
 #[test]
@@ -244,7 +244,7 @@ fn a_written_scenario_reads_back_equal_and_is_written_the_same_again() {
     for file in files {
         let scenario = read(&file).unwrap();
         let written = scenario.to_json();
-        let again = Scenario::from_json(&written).unwrap_or_else(|error| panic!("{error}\n{written}"));
+        let again = Scenario::try_from_json(&written).unwrap_or_else(|error| panic!("{error}\n{written}"));
         assert_eq!(again, scenario);
         assert_eq!(again.to_json(), written);
     }
@@ -258,7 +258,7 @@ fn every_probability_reads_back_equal() {
         if ppm % 997 == 0 || !(100..=999_900).contains(&ppm) {
             scenario.network.loss_ppm = ppm;
             let file = scenario.to_json();
-            assert_eq!(Scenario::from_json(&file).unwrap().network.loss_ppm, ppm);
+            assert_eq!(Scenario::try_from_json(&file).unwrap().network.loss_ppm, ppm);
             let read: Value = serde_json::from_str(&file).unwrap();
             assert_eq!((read["network"]["loss"].as_f64().unwrap_or(0.0) * 1e6).round() as u32, ppm);
         }
@@ -284,7 +284,7 @@ fn a_file_is_written_in_the_order_of_the_documentation_with_a_step_per_line() {
   "stop": {"at_ms": 10000, "events": 200000, "quiescent": true}
 }
 "#;
-    let written = Scenario::from_json(DOCUMENTED).unwrap().to_json();
+    let written = Scenario::try_from_json(DOCUMENTED).unwrap().to_json();
     let start = written.find("\"settings\": {").unwrap() + "\"settings\": {".len();
     let settings = &written[start..start + written[start..].find('}').unwrap()];
     assert_eq!(written, expected.replace("SETTINGS", settings));
@@ -293,10 +293,10 @@ fn a_file_is_written_in_the_order_of_the_documentation_with_a_step_per_line() {
 #[test]
 fn every_shipped_scenario_is_read_and_has_a_title() {
     for shipped in library::all() {
-        let scenario = shipped.scenario().unwrap_or_else(|error| panic!("{}: {error}", shipped.stem));
+        let scenario = shipped.try_scenario().unwrap_or_else(|error| panic!("{}: {error}", shipped.stem));
         assert!(!scenario.title.is_empty(), "{} has no title", shipped.stem);
         assert_eq!(library::shipped(shipped.stem), Some(shipped));
-        assert_eq!(Scenario::from_json(scenario.to_json()).unwrap(), scenario, "{}", shipped.stem);
+        assert_eq!(Scenario::try_from_json(scenario.to_json()).unwrap(), scenario, "{}", shipped.stem);
     }
 }
 
@@ -322,11 +322,11 @@ fn every_file_of_the_library_folder_is_shipped() {
 fn every_second_ending_replaces_only_the_script_of_its_scenario() {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/scenarios/endings")).unwrap();
     for path in files.map(|file| file.unwrap().path()).filter(|path| path.extension() == Some("json".as_ref())) {
-        let ending = Scenario::from_json(std::fs::read_to_string(&path).unwrap()).unwrap();
+        let ending = Scenario::try_from_json(std::fs::read_to_string(&path).unwrap()).unwrap();
         assert_eq!(library::second_ending(&ending), None);
 
         let stem = path.file_stem().unwrap().to_str().unwrap();
-        let original = library::find(stem).expect(stem).scenario().unwrap();
+        let original = library::find(stem).expect(stem).try_scenario().unwrap();
         let copy = Scenario { title: "A copy".to_owned(), seed: 7, ..original };
         assert_eq!(library::second_ending(&copy), Some(Scenario { script: ending.script, ..copy.clone() }));
     }

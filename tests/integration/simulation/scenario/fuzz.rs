@@ -34,17 +34,17 @@ fn assert_one_line(message: &str) {
 }
 
 fn read_file(text: &[u8]) -> bool {
-    match Scenario::from_json(text) {
+    match Scenario::try_from_json(text) {
         Ok(scenario) => {
             let written = scenario.to_json();
             // A file near the size limit can exceed the limit once it is formatted.
             if written.len() <= bounds::FILE_BYTES {
-                assert_eq!(Scenario::from_json(&written).as_ref(), Ok(&scenario), "{written}");
+                assert_eq!(Scenario::try_from_json(&written).as_ref(), Ok(&scenario), "{written}");
             }
             true
         }
         Err(message) => {
-            assert_one_line(&message);
+            assert_one_line(&message.to_string());
             false
         }
     }
@@ -53,14 +53,14 @@ fn read_file(text: &[u8]) -> bool {
 fn read_link(text: &str) -> bool {
     match link::decode(text) {
         Ok((recording, _)) => {
-            match link::encode(&recording) {
+            match link::try_encode(&recording) {
                 Ok(again) => assert_eq!(link::decode(&again).map(|(recording, _)| recording), Ok(recording)),
-                Err(message) => assert!(message.starts_with("the link has "), "{message}"),
+                Err(message) => assert!(message.to_string().starts_with("the link has "), "{message}"),
             }
             true
         }
         Err(message) => {
-            assert_one_line(&message);
+            assert_one_line(&message.to_string());
             false
         }
     }
@@ -175,8 +175,8 @@ fn mutate_json(random: &mut Random, value: &mut serde_json::Value) {
 /// Generates a valid recording. If its random settings are incompatible, they are reset to the defaults.
 fn valid_recording(random: &mut Random, protocol: &'static AnyProtocol) -> Recording {
     let mut recording = random.recording(protocol);
-    if let Err(message) = Scenario::from_json(recording.scenario.to_json()) {
-        assert!(message.starts_with("settings: "), "{message}\n{}", recording.scenario.to_json());
+    if let Err(message) = Scenario::try_from_json(recording.scenario.to_json()) {
+        assert!(message.to_string().starts_with("settings: "), "{message}\n{}", recording.scenario.to_json());
         recording.scenario.settings.clear();
     }
     recording
@@ -187,8 +187,8 @@ fn files_and_links_read_back_equal() {
     for_each_input(|random, protocol| {
         let recording = valid_recording(random, protocol);
         let file = recording.scenario.to_json();
-        assert_eq!(Scenario::from_json(&file).as_ref(), Ok(&recording.scenario), "{file}");
-        let link = link::encode(&recording).unwrap();
+        assert_eq!(Scenario::try_from_json(&file).as_ref(), Ok(&recording.scenario), "{file}");
+        let link = link::try_encode(&recording).unwrap();
         assert_eq!(link::decode(&link), Ok((recording, None)));
     });
 }
@@ -240,7 +240,7 @@ fn any_bytes_are_read_or_rejected() {
 #[test]
 fn changed_links_are_rejected_or_show_the_same_run() {
     for_each_input(|random, protocol| {
-        let link = link::encode(&valid_recording(random, protocol)).unwrap();
+        let link = link::try_encode(&valid_recording(random, protocol)).unwrap();
         let mut changed = link.clone().into_bytes();
         for _ in 0..random.within(1, 4) {
             mutate(random, &mut changed, false);
@@ -259,7 +259,7 @@ fn forged_links_are_read_or_rejected() {
     let (mut read, mut all) = (0_u64, 0_u64);
     let counts = std::cell::RefCell::new((&mut read, &mut all));
     for_each_input(|random, protocol| {
-        let link = link::encode(&valid_recording(random, protocol)).unwrap();
+        let link = link::try_encode(&valid_recording(random, protocol)).unwrap();
         let bytes = BASE64URL.decode(&link[link::PREFIX.len()..]).unwrap();
         let mut text = decompress_to_vec(&bytes[..bytes.len() - 4]).unwrap();
         for _ in 0..random.within(1, 4) {

@@ -40,7 +40,7 @@ fn recording() -> Recording {
         Intervention { event: 10, action: Action::Step(verb) },
         Intervention { event: 300, action: Action::DelayMessage { id: 7, by_us: 9_000 } },
     ];
-    Recording { interventions, cursor: Some(123), ..Recording::new(Scenario::from_json(FILE).unwrap()) }
+    Recording { interventions, cursor: Some(123), ..Recording::new(Scenario::try_from_json(FILE).unwrap()) }
 }
 
 /// The result of `recording()` in every released encoding. These links must always open: a change to the encoding needs
@@ -82,14 +82,14 @@ const EVERY_VERB_FIRST: &str = "#v1.AQAAAApFdmVyeSB2ZXJiBHJhZnQRY29tbWl0LW9sZGVy
 #[test]
 fn every_verb_of_both_v1_encodings_is_read() {
     let file = include_str!("../testdata/every-verb.json");
-    let recording = Recording::new(Scenario::from_json(file).unwrap());
+    let recording = Recording::new(Scenario::try_from_json(file).unwrap());
     assert_eq!(link::decode(EVERY_VERB_FIRST), Ok((recording.clone(), None)));
     assert_eq!(link::decode(EVERY_VERB), Ok((recording, None)));
 }
 
 #[test]
 fn a_link_is_short() {
-    let link = link::encode(&recording()).unwrap();
+    let link = link::try_encode(&recording()).unwrap();
     assert!(link.starts_with("#v2.") && link.len() < 640, "{} characters: {link}", link.len());
     let safe = |c: char| c.is_ascii_alphanumeric() || "-_.#".contains(c);
     assert!(link.chars().all(safe), "{link}");
@@ -97,7 +97,7 @@ fn a_link_is_short() {
 
 #[test]
 fn a_whole_address_and_white_space_around_a_link_are_fine() {
-    let link = link::encode(&recording()).unwrap();
+    let link = link::try_encode(&recording()).unwrap();
     for text in [format!("https://example.org/play/?x=1{link}"), format!("  {link}\n"), link] {
         assert_eq!(link::decode(&text), Ok((recording(), None)));
     }
@@ -106,7 +106,7 @@ fn a_whole_address_and_white_space_around_a_link_are_fine() {
 #[test]
 fn another_engine_is_noticed_and_the_recording_opened() {
     let other = Recording { engine: ENGINE + 1, ..recording() };
-    let link = link::encode(&other).unwrap();
+    let link = link::try_encode(&other).unwrap();
     let (opened, notice) = link::decode(&link).unwrap();
     assert_eq!((&opened, notice), (&other, Some(Notice::OtherEngine { made_by: ENGINE + 1 })));
     assert_eq!(notice.unwrap().to_string(), "this link was made by engine 2; this is engine 1, and the run may differ");
@@ -114,7 +114,10 @@ fn another_engine_is_noticed_and_the_recording_opened() {
 
 #[track_caller]
 fn assert_rejected(text: &str, message: &str) {
-    assert_eq!(link::decode(text).map(|_| "the link is accepted"), Err(message.to_string()));
+    assert_eq!(
+        link::decode(text).map(|_| "the link is accepted").map_err(|error| error.to_string()),
+        Err(message.to_string())
+    );
 }
 
 #[test]
@@ -135,13 +138,13 @@ fn a_later_layout_is_rejected_as_such() {
 
 #[test]
 fn every_single_change_of_a_character_is_found() {
-    let link = link::encode(&recording()).unwrap();
+    let link = link::try_encode(&recording()).unwrap();
     for index in link::PREFIX.len()..link.len() {
         for other in ["A", "b", "-", "9", "%", "é"] {
             let mut changed = link.clone();
             changed.replace_range(index..=index, other);
             if changed != link {
-                let message = link::decode(&changed).map(|_| changed).unwrap_err();
+                let message = link::decode(&changed).map(|_| changed).unwrap_err().to_string();
                 assert!(message.starts_with("the link is damaged: "), "{message}");
             }
         }
@@ -150,9 +153,9 @@ fn every_single_change_of_a_character_is_found() {
 
 #[test]
 fn a_link_that_was_cut_short_is_found() {
-    let link = link::encode(&recording()).unwrap();
+    let link = link::try_encode(&recording()).unwrap();
     for len in link::PREFIX.len()..link.len() {
-        let message = link::decode(&link[..len]).map(|_| len).unwrap_err();
+        let message = link::decode(&link[..len]).map(|_| len).unwrap_err().to_string();
         assert!(message.starts_with("the link is damaged: "), "{message}");
     }
 }
@@ -166,7 +169,7 @@ fn forge_link(text: &str) -> String {
 
 /// Returns the JSON payload of the link to `recording`.
 fn text(recording: &Recording) -> String {
-    let link = link::encode(recording).unwrap();
+    let link = link::try_encode(recording).unwrap();
     let bytes = BASE64URL.decode(&link[link::PREFIX.len()..]).unwrap();
     String::from_utf8(decompress_to_vec(&bytes[..bytes.len() - 4]).unwrap()).unwrap()
 }
@@ -174,7 +177,7 @@ fn text(recording: &Recording) -> String {
 #[test]
 fn a_link_keeps_the_time_between_two_events() {
     let between = Recording { left_at_us: Some(1_234_567), ..recording() };
-    assert_eq!(link::decode(&link::encode(&between).unwrap()), Ok((between, None)));
+    assert_eq!(link::decode(&link::try_encode(&between).unwrap()), Ok((between, None)));
 }
 
 #[test]
@@ -186,9 +189,9 @@ fn a_forged_link_is_rejected_by_the_rules_of_a_file() {
         forge_link(&text.replace(from, to))
     };
     assert_rejected(&replaced("\"nodes\":5", "\"nodes\":26"), "nodes: expected a number from 1 to 25, found 26");
-    let protocol = link::decode(&replaced("\"raft\"", "\"roft\"")).unwrap_err();
+    let protocol = link::decode(&replaced("\"raft\"", "\"roft\"")).unwrap_err().to_string();
     assert!(protocol.starts_with("protocol: expected one of "), "{protocol}");
-    let kind = link::decode(&replaced("AppendEntries", "Appendix")).unwrap_err();
+    let kind = link::decode(&replaced("AppendEntries", "Appendix")).unwrap_err().to_string();
     assert!(kind.starts_with("script[2].match.kind: expected one of "), "{kind}");
     assert_rejected(
         &replaced("\"cursor\":", "\"curser\":"),
@@ -207,7 +210,7 @@ fn a_forged_link_is_rejected_by_the_rules_of_a_file() {
 fn interventions_are_held_to_the_rules_of_the_script() {
     let assert_rejected = |interventions: Vec<Intervention>, message: &str| {
         let recording = Recording { interventions, ..recording() };
-        assert_eq!(link::encode(&recording), Err(message.to_string()));
+        assert_eq!(link::try_encode(&recording).map_err(|error| error.to_string()), Err(message.to_string()));
     };
     let at = |event, action| Intervention { event, action };
     assert_rejected(
@@ -231,7 +234,10 @@ fn interventions_are_held_to_the_rules_of_the_script() {
         "interventions[0].do: settle needs the scheduler \"manual\" or \"adversary\"",
     );
     let cursor = Recording { cursor: Some(2_000_001), ..recording() };
-    assert_eq!(link::encode(&cursor), Err("cursor: expected an event from 0 to 2000000, found 2000001".to_string()));
+    assert_eq!(
+        link::try_encode(&cursor).map_err(|error| error.to_string()),
+        Err("cursor: expected an event from 0 to 2000000, found 2000001".to_string())
+    );
 }
 
 #[test]
@@ -239,13 +245,13 @@ fn an_invalid_recording_gets_no_link() {
     let mut fractional = recording();
     fractional.scenario.network.min_us = 5_500;
     assert_eq!(
-        link::encode(&fractional),
+        link::try_encode(&fractional).map_err(|error| error.to_string()),
         Err("the recording holds a time that is not a whole number of milliseconds".to_string())
     );
     let mut adversary = recording();
     adversary.scenario.network.scheduler = Scheduler::Adversary;
     assert_ne!(adversary.scenario.network.model, consensus_simulation::scenario::Model::Asynchronous);
-    let message = link::encode(&adversary).unwrap_err();
+    let message = link::try_encode(&adversary).unwrap_err().to_string();
     assert!(message.starts_with("network.scheduler: "), "{message}");
 }
 
@@ -264,11 +270,11 @@ fn random_proposals(count: usize) -> Vec<Step> {
 fn a_link_past_64_kib_is_not_made_for_sharing() {
     let mut long = recording();
     long.scenario.script = random_proposals(210);
-    let link = link::encode(&long).unwrap();
+    let link = link::try_encode(&long).unwrap();
     assert_eq!(link::decode(&link), Ok((long.clone(), None)));
     assert!(link.len() > 60_000, "{}", link.len());
     long.scenario.script = random_proposals(250);
-    let message = link::encode(&long).unwrap_err();
+    let message = link::try_encode(&long).unwrap_err().to_string();
     assert!(message.starts_with("the link has ") && message.ends_with("; at most 65536 are allowed"), "{message}");
 }
 
@@ -278,7 +284,7 @@ fn a_link_that_is_too_long_to_share_still_opens() {
     long.scenario.script = random_proposals(250);
     let link = link::encode_long(&long).unwrap();
     assert!(link.len() > bounds::LINK_BYTES);
-    assert_eq!(Recording::try_from_file(link.as_bytes()), Ok((long, None)));
+    assert_eq!(Recording::from_file(link.as_bytes()), Ok((long, None)));
     let endless = format!("#v2.{}", "A".repeat(bounds::LONG_LINK_BYTES));
     assert_rejected(&endless, "the link has 4194308 characters; at most 4194304 are allowed");
 }
@@ -315,9 +321,9 @@ fn forged_v1_links_are_rejected() {
 fn any_recording_reads_back_equal() {
     for Case { protocol, seed, .. } in cases(TestEffort::new(160, 500).seeds()) {
         let recording = Random(seed).recording(protocol);
-        match link::encode(&recording) {
+        match link::try_encode(&recording) {
             Ok(link) => assert_eq!(link::decode(&link), Ok((recording, None))),
-            Err(message) => assert!(message.starts_with("settings: "), "{message}"),
+            Err(message) => assert!(message.to_string().starts_with("settings: "), "{message}"),
         }
     }
 }

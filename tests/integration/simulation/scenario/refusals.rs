@@ -26,13 +26,13 @@ fn invalid_json_is_rejected_with_its_location() {
 
 #[test]
 fn a_byte_order_mark_is_ignored() {
-    Scenario::from_json(format!("\u{feff}{DOCUMENTED}")).unwrap();
+    Scenario::try_from_json(format!("\u{feff}{DOCUMENTED}")).unwrap();
 }
 
 #[test]
 fn a_file_past_one_mebibyte_is_rejected() {
     let padded = |len: usize| format!("{DOCUMENTED}{}", " ".repeat(len - DOCUMENTED.len()));
-    Scenario::from_json(padded(bounds::FILE_BYTES)).unwrap();
+    Scenario::try_from_json(padded(bounds::FILE_BYTES)).unwrap();
     assert_text_rejected(padded(bounds::FILE_BYTES + 1), "the file has 1048577 bytes; at most 1048576 are read");
 }
 
@@ -41,7 +41,7 @@ fn a_field_that_is_given_twice_is_rejected() {
     let twice = |name: &str, message: &str| {
         let field = format!("\"{name}\":");
         let text = DOCUMENTED.replacen(&field, &format!("\"{name}\": 0, {field}"), 1);
-        let found = Scenario::from_json(text).expect_err(message);
+        let found = Scenario::try_from_json(text).expect_err(message).to_string();
         assert!(found.starts_with(&format!("{message} at line ")), "{found}");
     };
     twice("seed", "seed: given twice");
@@ -249,8 +249,8 @@ fn a_setting_of_the_wrong_type_or_out_of_its_bounds_is_rejected() {
 #[test]
 fn a_cause_in_the_message_is_not_repeated_as_the_source() {
     let file = with(smallest(), "/settings", json!({ "heartbeat_ms": 150, "election_timeout_ms": [150, 300] }));
-    let error = Scenario::try_from_json(file.to_string()).unwrap_err();
-    assert!(error.to_string().starts_with("settings: heartbeat_ms must be less than "), "{error}");
+    let error = Scenario::try_from_json(file.to_string()).unwrap_err().to_string();
+    assert!(error.starts_with("settings: heartbeat_ms must be less than "), "{error}");
     assert!(error.source().is_none());
 }
 

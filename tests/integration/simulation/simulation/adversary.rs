@@ -130,7 +130,7 @@ fn under_partial_synchrony_it_wins_until_gst() {
 #[test]
 fn starting_it_again_after_gst_moves_gst() {
     let script = json!([{ "at_ms": 1000, "do": "start-adversary" }, { "at_ms": 2000, "do": "stabilize" }]);
-    let mut session = Session::new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
+    let mut session = Session::try_new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
     session.advance(3 * SECOND_US);
     assert!(session.perform(Verb::StartAdversary) && !session.perform(Verb::StartAdversary));
     assert!(session.world().is_unstable());

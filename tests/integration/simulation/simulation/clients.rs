@@ -126,7 +126,7 @@ fn all_three_state_machines_answer_as_their_reference() {
         }
         assert_eq!(world.clients().history().len(), 240);
         let linearizable = session.properties().into_iter().find(|property| property.name == "Linearizability");
-        assert_eq!(consensus_simulation::report::words(linearizable.unwrap().status).0, "holds");
+        assert_eq!(consensus_simulation::report::status_parts(linearizable.unwrap().status).0, "holds");
         let state = session.report().nodes[0].state.clone();
         let shown = match machine {
             StateMachine::Log => "240 values".to_owned(),

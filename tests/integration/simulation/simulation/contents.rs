@@ -104,7 +104,7 @@ fn session(protocol: &str, problem: Problem) -> Session {
     }
     let model = if protocol.starts_with("floodset") { "synchronous" } else { "partially-synchronous" };
     let network = json!({ "model": model, "min_ms": 2, "delta_ms": 20 });
-    Session::new(scenario(protocol, network, script, overrides)).expect(protocol)
+    Session::try_new(scenario(protocol, network, script, overrides)).expect(protocol)
 }
 
 /// Compares the contents of a newly sent message with its fields and its sender's log. `seen` counts the epochs, stored

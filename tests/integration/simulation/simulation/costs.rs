@@ -25,7 +25,7 @@ fn single_latency(protocol: &str) -> Option<u64> {
 
 /// Returns the average latency in the default scenario, in which three clients send many commands.
 fn average_latency(info: &'static AnyProtocol, nodes: u8) -> Option<u64> {
-    let mut session = Session::new(default_scenario(info, default_model(info), nodes, 7)).unwrap();
+    let mut session = Session::try_new(default_scenario(info, default_model(info), nodes, 7)).unwrap();
     session.play(20_000_000, 20_000);
     delays(&session)
 }

@@ -8,19 +8,19 @@ use consensus_simulation::properties::Status;
 use consensus_simulation::scenario::{Model, Scenario, Verb, default_model, default_scenario, library};
 
 fn run(scenario: Scenario) -> Session {
-    let mut session = Session::new(scenario).expect("a run");
+    let mut session = Session::try_new(scenario).expect("a run");
     session.run();
     session
 }
 
 fn shipped(stem: &str) -> Session {
-    run(library::shipped(stem).expect("a scenario of the library").scenario().expect("a scenario"))
+    run(library::shipped(stem).expect("a scenario of the library").try_scenario().expect("a scenario"))
 }
 
 /// Runs a shipped scenario until a stall is first diagnosed.
 fn run_until_stalled(stem: &str) -> Session {
-    let scenario = library::shipped(stem).expect("a scenario of the library").scenario().expect("a scenario");
-    let mut session = Session::new(scenario).expect("a run");
+    let scenario = library::shipped(stem).expect("a scenario of the library").try_scenario().expect("a scenario");
+    let mut session = Session::try_new(scenario).expect("a run");
     while session.diagnosis().is_none() {
         assert!(session.step(), "{stem}: nothing ever stands in the way");
     }
@@ -126,7 +126,7 @@ fn joining(variant: &str, steps: &str) -> Session {
                        {joins} {{"do": "deliver", "match": {{"kind": "ACK-E"}}}}, {steps}],
             "stop": {{"at_ms": 500, "quiescent": true}}}}"#
     );
-    run(Scenario::from_json(scenario).expect("a scenario"))
+    run(Scenario::try_from_json(scenario).expect("a scenario"))
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn a_synchronisation_that_is_not_acknowledged() {
             r#"{{"version": 1, "title": "t", "protocol": "zab", "nodes": 3, "seed": 1, "network": {network},
                 "script": [{steps}], "stop": {{"at_ms": 1450}}}}"#
         );
-        run(Scenario::from_json(scenario).expect("a scenario"))
+        run(Scenario::try_from_json(scenario).expect("a scenario"))
     };
     let kind = |kind: &str| format!(r#"{{"do": "deliver", "match": {{"kind": "{kind}"}}, "count": "all"}}"#);
     let votes = [kind("Notification"), kind("Notification")].join(", ");
@@ -194,7 +194,7 @@ fn a_stopped_broadcast_says_what_it_waits_for() {
                 ],
                 "stop": {{"quiescent": true}}}}"#
         );
-        run(Scenario::from_json(scenario).expect("a scenario"))
+        run(Scenario::try_from_json(scenario).expect("a scenario"))
     };
     let session = lost("fifo");
     let diagnosis = session.diagnosis().expect("a gap");
@@ -211,7 +211,7 @@ fn a_stopped_broadcast_says_what_it_waits_for() {
 }
 
 fn scenario(json: &str) -> Session {
-    Session::new(Scenario::from_json(json).unwrap_or_else(|message| panic!("{message}"))).expect("a run")
+    Session::try_new(Scenario::try_from_json(json).unwrap_or_else(|message| panic!("{message}"))).expect("a run")
 }
 
 /// Steps until the diagnosed cause is `expected`, and returns that diagnosis.
@@ -385,7 +385,7 @@ fn a_wait_for_a_quorum_names_the_slow_nodes() {
 }
 
 fn bug(protocol: &str, variant: &str) -> Session {
-    run(library::bug(protocol, variant).expect("a bug").scenario().expect("a scenario"))
+    run(library::bug(protocol, variant).expect("a bug").try_scenario().expect("a scenario"))
 }
 
 #[test]
@@ -411,7 +411,7 @@ fn a_round_lacks_the_messages_of_those_that_will_not_send_any() {
 #[test]
 fn a_round_lacks_the_messages_of_nodes_that_are_cut_off() {
     let info = registry::find("ben-or").expect("a protocol");
-    let mut session = Session::new(default_scenario(info, default_model(info), 5, 1)).expect("a run");
+    let mut session = Session::try_new(default_scenario(info, default_model(info), 5, 1)).expect("a run");
     session.seek(5);
     let groups = [&[0, 1][..], &[2, 3, 4]].map(|group| group.iter().map(|node| NodeId(*node)).collect());
     session.perform(Verb::Partition { groups: groups.into() });
@@ -428,7 +428,7 @@ fn a_round_lacks_messages_that_the_manual_scheduler_holds() {
     let scenario = r#"{"version": 1, "protocol": "ben-or", "nodes": 3, "seed": 1,
         "network": {"model": "asynchronous", "scheduler": "manual"},
         "script": [{"do": "propose", "node": 1, "value": "0"}], "stop": {"at_ms": 500}}"#;
-    let mut session = Session::new(Scenario::from_json(scenario).expect("a scenario")).expect("a run");
+    let mut session = Session::try_new(Scenario::try_from_json(scenario).expect("a scenario")).expect("a run");
     session.step_until(20, |world| world.in_flight().count() == 2);
     assert_ne!(cause(&session), Some("a round lacks messages"), "n0 and n2 may still report");
     for (node, held) in [(0, 4), (2, 6)] {
@@ -468,7 +468,8 @@ fn votes_that_are_split_round_after_round() {
 /// Each node skips the ballot numbers of the other nodes, so the first leader of five can have ballot 9.
 #[test]
 fn leader_churn_counts_started_ballots_not_ballot_numbers() {
-    let mut session = Session::new(library::shipped("storm-multi-paxos").unwrap().scenario().unwrap()).expect("a run");
+    let mut session =
+        Session::try_new(library::shipped("storm-multi-paxos").unwrap().try_scenario().unwrap()).expect("a run");
     session.step_until(10_000, |world| !world.leaderships().is_empty());
     let (ballot, begun) = (session.world().leaderships()[0].epoch, session.world().epochs_without_delivery());
     assert_eq!((ballot, begun), (9, 1));
@@ -484,7 +485,7 @@ fn a_fault_free_run_never_has_a_diagnosis() {
             info.problem == Problem::Replication && info.liveness_condition == LivenessCondition::AllNodes;
         let model = if waits_for_all { Model::Synchronous } else { default_model(info) };
         for seed in 1..6 {
-            let mut session = Session::new(default_scenario(info, model, 5, seed)).unwrap();
+            let mut session = Session::try_new(default_scenario(info, model, 5, seed)).unwrap();
             for _ in 0..2000 {
                 let why = session.diagnosis().map(|diagnosis| diagnosis.why);
                 assert_eq!(why, None, "{} {seed} at event {}", info.id, session.world().events());

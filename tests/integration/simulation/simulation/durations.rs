@@ -110,7 +110,7 @@ fn links_and_files_keep_durations_and_times() {
     assert_eq!(condition(that.clone()).to_value(), that);
     let script = json!([{ "at_ms": 900, "do": "expect", "that": that }]);
     let recording = Recording::new(scenario("raft", partially_synchronous(), script, json!({})));
-    let (opened, _) = link::decode(&link::encode(&recording).unwrap()).unwrap();
+    let (opened, _) = link::decode(&link::try_encode(&recording).unwrap()).unwrap();
     assert_eq!(opened, recording);
     assert_eq!(Session::open(opened).unwrap().world().ended(), Some(&EndReason::Time));
 }
@@ -119,8 +119,10 @@ fn links_and_files_keep_durations_and_times() {
 fn a_duration_that_cannot_be_met_is_rejected() {
     let error_of = |json: Value| Condition::from_json(&json.to_string(), 3).unwrap_err();
     let message = error_of(json!({ "never": { "leaders": 2 }, "for_ms": 501, "from_ms": 500, "to_ms": 1000 }));
-    assert_eq!(message, "for_ms: from_ms and to_ms leave only 500 ms for it");
-    assert!(error_of(json!({ "once": { "leaders": 2 }, "for_ms": 5 })).starts_with("for_ms: unknown field"));
+    assert_eq!(message.to_string(), "for_ms: from_ms and to_ms leave only 500 ms for it");
+    assert!(
+        error_of(json!({ "once": { "leaders": 2 }, "for_ms": 5 })).to_string().starts_with("for_ms: unknown field")
+    );
 }
 
 #[test]

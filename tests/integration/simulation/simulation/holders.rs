@@ -19,7 +19,7 @@ fn session(protocol: &str, mut script: Value) -> Session {
     } else {
         overrides["clients"] = json!({ "count": 3, "operations": 1000, "think_ms": 20 });
     }
-    Session::new(scenario(protocol, partially_synchronous(), script, overrides)).expect(protocol)
+    Session::try_new(scenario(protocol, partially_synchronous(), script, overrides)).expect(protocol)
 }
 
 fn leader(world: &World) -> Option<NodeId> {

@@ -52,7 +52,7 @@ fn recording_does_not_change_the_run() {
         let mut random = Random(seed);
         let mut recording = random.recording(protocol);
         recording.scenario.stop.events = Some(1_000);
-        if consensus_simulation::scenario::Scenario::from_json(recording.scenario.to_json()).is_err() {
+        if consensus_simulation::scenario::Scenario::try_from_json(recording.scenario.to_json()).is_err() {
             continue; // The random settings are incompatible.
         }
         let (scenario, interventions) = (Arc::new(recording.scenario), Arc::new(recording.interventions));
@@ -215,7 +215,7 @@ fn the_largest_workload() {
             asks_all: false,
         });
         scenario.stop = Stop { at_us: None, events: Some(events), quiescent: false };
-        let mut session = Session::new(scenario).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.run();
         assert_eq!((session.world().events(), ended(&session)), (events as u32, "events"), "{}", info.id);
         assert!(!session.report().violated());

@@ -45,7 +45,7 @@ fn a_stale_read_is_found_after_any_number_of_open_writes() {
         let script = file["script"].as_array_mut().unwrap();
         let write = |number| json!({ "at_ms": 6100, "do": "propose", "node": 0, "value": format!("write v{number}"), "retry": false });
         script.splice(2..2, (0..extra).map(write));
-        let session = Session::open(Recording::new(Scenario::from_json(file.to_string()).unwrap())).unwrap();
+        let session = Session::open(Recording::new(Scenario::try_from_json(file.to_string()).unwrap())).unwrap();
         assert_eq!(status(&session, "Linearizability"), "violated", "{extra} more writes");
     }
 }

@@ -130,7 +130,7 @@ fn the_crash_of_either_end_loses_what_is_in_flight() {
 /// Counts the negative replies in a Raft run after the first leader is elected.
 fn rejections(network: Value) -> usize {
     let overrides = json!({ "clients": { "count": 5, "operations": 500, "think_ms": 5 } });
-    let mut session = Session::new(scenario("raft", network, json!([]), overrides)).unwrap();
+    let mut session = Session::try_new(scenario("raft", network, json!([]), overrides)).unwrap();
     let (mut rejections, mut last) = (0, 0);
     while session.step() {
         let world = session.world();

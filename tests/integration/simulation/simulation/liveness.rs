@@ -205,8 +205,8 @@ fn the_swarm_demands_nothing_from_a_protocol_without_the_nodes_that_it_needs() {
     let effort = TestEffort::new(200, 500);
     for seed in effort.seeds() {
         let scenario: Scenario = swarm::generate(protocol, "correct", seed);
-        let result = swarm::judge(&scenario).unwrap();
-        assert_eq!(result.failure, None, "seed {seed}: {}", scenario.to_json());
+        let result = swarm::examine(&scenario).unwrap();
+        assert_eq!(result.result.failure, None, "seed {seed}: {}", scenario.to_json());
         let crashes =
             scenario.script.iter().any(|step| matches!(step.verb, consensus_simulation::scenario::Verb::Crash { .. }));
         *if crashes { &mut incomplete } else { &mut complete } += 1;

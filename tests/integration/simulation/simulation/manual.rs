@@ -169,7 +169,7 @@ fn a_run_that_is_taken_over_waits_for_manual_steps() {
         { "at_ms": 2000, "do": "crash", "node": 1 }
     ]);
     let clients = json!({ "clients": { "count": 2, "operations": 5, "state_machine": "log", "think_ms": 10 } });
-    let mut session = Session::new(scenario("raft", partially_synchronous(), script, clients)).unwrap();
+    let mut session = Session::try_new(scenario("raft", partially_synchronous(), script, clients)).unwrap();
     while session.world().now() < 500_000 && session.step() {}
     assert!(session.act(Action::TakeOver { seed: 1 }));
     let taken = session.world().events() as usize;
@@ -183,7 +183,7 @@ fn a_run_that_is_taken_over_waits_for_manual_steps() {
     let timer = session.world().timers(NodeId(1)).next().expect("an armed timer").0;
     assert!(session.perform(Verb::Fire { node: NodeId(1), timer }), "a timer fires when it is told to");
     let recording = session.recording();
-    let link = link::encode(&recording).expect("a link");
+    let link = link::try_encode(&recording).expect("a link");
     let again = Session::open(link::decode(&link).expect("a recording").0).expect("a session");
     assert_eq!(again.report().json(), session.report().json());
 }

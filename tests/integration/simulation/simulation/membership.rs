@@ -64,7 +64,7 @@ fn a_request_to_add_a_crashed_node_can_hold_up_other_changes() {
     let script = json!([crash(1207, 1), propose(3426, "add n1"), propose(4151, "add n0")]);
     let session = raft(2, json!({ "initial_members": 1 }), script, 30_000);
     pending(&session);
-    assert_eq!(swarm::judge(session.scenario()).unwrap().failure, None);
+    assert_eq!(swarm::examine(session.scenario()).unwrap().result.failure, None);
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn the_swarm_adds_crashed_nodes_and_removed_ones() {
             steps.filter(|step| matches!(&step.verb, Verb::Propose { value, .. } if value.starts_with(word))).count()
         };
         if requests("add ") > 0 {
-            assert_eq!(swarm::judge(&scenario).unwrap().failure, None, "seed {seed}: {}", scenario.to_json());
+            assert_eq!(swarm::examine(&scenario).unwrap().result.failure, None, "seed {seed}: {}", scenario.to_json());
             left_out += requests("add ") - requests("remove ");
             again += requests("remove ");
         }

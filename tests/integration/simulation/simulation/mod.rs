@@ -71,12 +71,12 @@ fn scenario(protocol: &str, network: Value, script: Value, overrides: Value) -> 
             step["value"] = json!(values[i % values.len()]);
         }
     }
-    Scenario::from_json(file.to_string()).unwrap_or_else(|message| panic!("{message}: {file}"))
+    Scenario::try_from_json(file.to_string()).unwrap_or_else(|message| panic!("{message}: {file}"))
 }
 
 /// Builds a [`scenario`] and runs it to the end.
 fn run(protocol: &str, network: Value, script: Value, overrides: Value) -> Session {
-    let mut session = Session::new(scenario(protocol, network, script, overrides)).unwrap();
+    let mut session = Session::try_new(scenario(protocol, network, script, overrides)).unwrap();
     session.run();
     session
 }

@@ -30,7 +30,7 @@ fn all_faults_are_listed_and_counted() {
 fn a_report_has_whole_lists_and_the_state_at_the_end() {
     let overrides = json!({ "clients": { "count": 20, "operations": 200, "think_ms": 1 } });
     let script = json!([{ "at_ms": 100, "do": "pause", "node": 2 }, { "at_ms": 200, "do": "resume", "node": 2 }]);
-    let mut session = Session::new(scenario("raft", partially_synchronous(), script, overrides)).unwrap();
+    let mut session = Session::try_new(scenario("raft", partially_synchronous(), script, overrides)).unwrap();
     session.seek(30);
     session.perform(Verb::Crash { node: NodeId(2) });
     session.run();
@@ -53,7 +53,7 @@ fn every_event_has_a_description() {
     for Case { protocol, seed, .. } in cases(TestEffort::new(48, 60).seeds()) {
         let mut scenario = consensus_engine::swarm::generate(protocol, "correct", seed);
         scenario.stop.events = Some(2000);
-        let mut session = Session::new(scenario).unwrap();
+        let mut session = Session::try_new(scenario).unwrap();
         session.run();
         for event in events(&session) {
             kinds.insert(event.kind);

@@ -19,7 +19,7 @@ fn destabilize(at_ms: u64) -> Value {
 fn with_clients(protocol: &str, network: Value, script: Value, seed: u64) -> Session {
     let clients = json!({ "count": 3, "operations": 10, "think_ms": 400, "timeout_ms": 300, "asks_all": true });
     let overrides = json!({ "nodes": 5, "seed": seed, "clients": clients, "stop": { "at_ms": 30_000 } });
-    Session::new(scenario(protocol, network, script, overrides)).unwrap()
+    Session::try_new(scenario(protocol, network, script, overrides)).unwrap()
 }
 
 /// Advances to time `ms`, and returns the largest number of commands that any node has applied.
@@ -108,7 +108,7 @@ fn an_intervention_overrides_the_script_and_is_saved_in_a_link() {
     assert!(session.world().is_unstable() && session.world().stabilizes_at().is_none());
     assert!(session.perform(Verb::Stabilize));
     session.run();
-    let recording: Recording = link::decode(&link::encode(&session.recording()).unwrap()).unwrap().0;
+    let recording: Recording = link::decode(&link::try_encode(&session.recording()).unwrap()).unwrap().0;
     assert_eq!(Session::open(recording.clone()).unwrap().world().trace().hash(), session.world().trace().hash());
     assert_eq!(Session::as_scenario(recording).unwrap().script.len(), 2);
 }

@@ -7,7 +7,8 @@ use consensus_simulation::scenario::Scenario;
 /// Returns a run at its opening time, or else at its end.
 fn case(name: &str) -> Session {
     let path = format!("{}/simulation/testdata/stalls/{name}.json", env!("CARGO_MANIFEST_DIR"));
-    let mut session = Session::new(Scenario::from_json(std::fs::read_to_string(path).unwrap()).unwrap()).unwrap();
+    let mut session =
+        Session::try_new(Scenario::try_from_json(std::fs::read_to_string(path).unwrap()).unwrap()).unwrap();
     session.advance(session.scenario().opens_at_us.unwrap_or(u64::MAX));
     session
 }

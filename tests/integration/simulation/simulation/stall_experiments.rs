@@ -90,7 +90,7 @@ fn generate(Case { protocol, model, seed }: Case) -> (Scenario, Vec<&'static str
         "clients": {"count": 2, "operations": 100_000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
         "settings": settings, "stop": {"at_ms": ASKED_AT_US / 1000}
     });
-    (Scenario::from_json(file.to_string()).unwrap(), harmless)
+    (Scenario::try_from_json(file.to_string()).unwrap(), harmless)
 }
 
 /// Returns whether a run commits `count` times within `horizon_us` of the moment at which it was explained.
@@ -191,7 +191,7 @@ fn the_round_trip_of_a_quorum_does_not_rely_on_a_byzantine_node() {
         "clients": {"count": 3, "operations": 1000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
         "script": [{"at_ms": 3000, "do": "slow", "node": 3, "by_ms": 200}]
     });
-    let scenario = Scenario::from_json(scenario.to_string()).unwrap();
+    let scenario = Scenario::try_from_json(scenario.to_string()).unwrap();
     let mut world = World::new(Arc::new(scenario), Arc::default(), Options::default()).unwrap();
     while world.step() {}
     let text = Stall::of(&world, diagnose(&world).as_ref()).unwrap().explanation.text();

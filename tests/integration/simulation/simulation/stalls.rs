@@ -17,7 +17,7 @@ use std::sync::Arc;
 const LOG_PROTOCOLS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
 
 fn run_file(file: &str) -> Session {
-    Session::open(Recording::new(Scenario::from_json(file).unwrap())).unwrap()
+    Session::open(Recording::new(Scenario::try_from_json(file).unwrap())).unwrap()
 }
 
 /// Returns the cause and the reason of the stall of a run without a violation.
@@ -247,11 +247,11 @@ fn the_swarm_varies_disks_timeouts_and_idle_clusters() {
         for seed in 0..40 {
             let (plain, scenario) =
                 (swarm::generate(protocol, "correct", seed), swarm::generate_varied(protocol, "correct", seed));
-            assert_eq!(Scenario::from_json(scenario.to_json()).err(), None, "a failure is printed as a file");
+            assert_eq!(Scenario::try_from_json(scenario.to_json()).err(), None, "a failure is printed as a file");
             varied[0] += u32::from(scenario.disk != plain.disk);
             varied[1] += u32::from(scenario.settings != plain.settings || protocol.timing == TimingModel::Synchronous);
             varied[2] += u32::from(scenario.script != plain.script);
-            assert_eq!(swarm::judge(&scenario).unwrap().failure, None, "{}", scenario.to_json());
+            assert_eq!(swarm::examine(&scenario).unwrap().result.failure, None, "{}", scenario.to_json());
         }
         assert!(varied.iter().all(|count| *count >= 10), "{}: {varied:?}", protocol.id);
     }
@@ -270,7 +270,7 @@ fn a_run_of_the_swarm_that_is_cut_short_is_inconclusive() {
 #[test]
 fn the_swarm_demands_nothing_for_a_client_that_is_cut_off() {
     let scenario = swarm::generate_varied(registry::find("vr").unwrap(), "correct", 608);
-    assert_eq!(swarm::judge(&scenario).unwrap().failure, None);
+    assert_eq!(swarm::examine(&scenario).unwrap().result.failure, None);
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn scenario(protocol: &str, min_ms: u64, delta_ms: u64, grows: bool) -> Value {
 }
 
 fn start(scenario: &Value) -> Session {
-    Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap()
+    Session::try_new(Scenario::try_from_json(scenario.to_string()).unwrap()).unwrap()
 }
 
 fn applied(session: &Session) -> u64 {

@@ -16,7 +16,7 @@ fn count(event: &TraceEvent, wanted: fn(&Effect) -> bool) -> usize {
 fn every_message_and_write_of_a_random_run_goes_back_to_its_handler() {
     let (mut copies, mut waited, mut from_twin) = (0, 0, 0);
     for (protocol, seed) in registry::ALL.iter().flat_map(|protocol| (1..12).map(move |seed| (protocol, seed))) {
-        let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+        let mut session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
         let mut tracer = Tracer::new(session.world().clone());
         let events: Vec<Rc<TraceEvent>> = tracer.by_ref().take(1500).collect();
         session.seek(events.len() as u32);

@@ -34,7 +34,7 @@ fn cursor(session: &Session) -> u32 {
 fn every_step_is_one_event() {
     for Case { protocol, seed, .. } in cases(TestEffort::new(16, 40).seeds()) {
         let mut random = Random(seed);
-        let mut session = Session::new(random_scenario(&mut random, protocol)).unwrap();
+        let mut session = Session::try_new(random_scenario(&mut random, protocol)).unwrap();
         let mut before = 0;
         while session.step() {
             assert_eq!(cursor(&session), before + 1, "{}", session.scenario().title);
@@ -48,7 +48,7 @@ fn seeking_anywhere_shows_what_a_straight_replay_shows() {
     for Case { protocol, seed, .. } in cases(TestEffort::new(16, 25).seeds()) {
         let mut random = Random(seed);
         let scenario = random_scenario(&mut random, protocol);
-        let mut session = Session::new(scenario.clone()).unwrap();
+        let mut session = Session::try_new(scenario.clone()).unwrap();
         session.run();
         let last = cursor(&session);
         for _ in 0..8 {
@@ -129,12 +129,12 @@ fn any_interventions_replay_from_a_link() {
     for Case { protocol, seed, .. } in cases(effort.seeds()) {
         let mut random = Random(seed);
         let scenario = random_scenario(&mut random, protocol);
-        let mut session = Session::new(scenario.clone()).unwrap();
+        let mut session = Session::try_new(scenario.clone()).unwrap();
         for _ in 0..random.within(3, 25) {
             random_user_action(&mut random, &mut session);
         }
         let recording = session.recording();
-        let (opened, notice) = link::decode(&link::encode(&recording).unwrap()).unwrap();
+        let (opened, notice) = link::decode(&link::try_encode(&recording).unwrap()).unwrap();
         assert_eq!((&opened, notice), (&recording, None));
         done += recording.interventions.len();
         let again = Session::open(opened).unwrap();
@@ -159,7 +159,8 @@ fn any_interventions_replay_from_a_link() {
 }
 
 fn raft() -> Session {
-    Session::new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": { "at_ms": 20_000 } }))).unwrap()
+    Session::try_new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": { "at_ms": 20_000 } })))
+        .unwrap()
 }
 
 fn crash(node: u8) -> Action {
@@ -287,7 +288,7 @@ fn an_impossible_action_changes_nothing() {
 fn a_run_that_is_over_can_be_taken_further() {
     for stop in [json!({ "at_ms": 4000 }), json!({ "quiescent": true })] {
         let mut session =
-            Session::new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": stop }))).unwrap();
+            Session::try_new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": stop }))).unwrap();
         session.run();
         let (end, reason) = (cursor(&session), ended(&session));
         session.act(Action::Step(Verb::Propose { node: NodeId(0), value: "x".to_owned() }));
@@ -301,7 +302,7 @@ fn a_run_that_is_over_can_be_taken_further() {
         }
     }
     let mut session =
-        Session::new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": { "events": 50 } })))
+        Session::try_new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": { "events": 50 } })))
             .unwrap();
     session.run();
     session.act(crash(0));
@@ -311,7 +312,7 @@ fn a_run_that_is_over_can_be_taken_further() {
 #[test]
 fn an_intervention_can_unblock_a_rejected_step() {
     let script = json!([{ "do": "propose", "node": 0, "value": "a" }, { "do": "deliver", "match": { "from": 1 } }]);
-    let mut session = Session::new(scenario("paxos", manual_network(), script, json!({}))).unwrap();
+    let mut session = Session::try_new(scenario("paxos", manual_network(), script, json!({}))).unwrap();
     session.run();
     assert_eq!(ended(&session), "error");
     let prepare = session.world().in_flight().find(|(_, flight)| flight.to == NodeId(1)).unwrap().1.id;
@@ -344,7 +345,7 @@ fn a_cursor_beyond_the_end_is_the_end_and_events_beyond_it_never_come() {
 #[test]
 fn milestones_are_found_in_both_directions() {
     let script = json!([{ "at_ms": 1000, "do": "propose", "node": 0, "value": "x" }, { "at_ms": 2000, "do": "crash", "node": 0 }]);
-    let mut session = Session::new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
+    let mut session = Session::try_new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
     let mut forward = Vec::new();
     while session.next_milestone(100_000) {
         forward.push(cursor(&session));
@@ -386,7 +387,7 @@ fn a_run_whose_time_is_over_goes_on_when_it_is_given_more() {
     assert_eq!(cursor(&session), end + 10, "looking back takes nothing away");
     session.seek(there);
     assert_eq!(session.report().json(), report);
-    let (recording, _) = link::decode(&link::encode(&session.recording()).unwrap()).unwrap();
+    let (recording, _) = link::decode(&link::try_encode(&session.recording()).unwrap()).unwrap();
     let again = Session::open(recording).unwrap();
     assert_eq!(again.report().json(), report, "its link has the time, too");
     session.prolong(1_000_000);

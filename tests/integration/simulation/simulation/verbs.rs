@@ -70,7 +70,7 @@ fn restart_keeps_the_disk_or_loses_it() {
             { "at_ms": 3000, "do": "crash", "node": 1 },
             { "at_ms": 4000, "do": "restart", "node": 1, "disk": disk }
         ]);
-        let mut session = Session::new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
+        let mut session = Session::try_new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
         let restarted = |event: &Event| event.kind == EventKind::Start && event.aux == 1;
         assert!(session.step_until(100_000, |world| world.trace().events.last().is_some_and(restarted)));
         let view = session.world().cluster().summary(N1).unwrap();
@@ -342,7 +342,7 @@ fn scripted_network_steps_are_skipped_after_a_user_changes_the_network() {
         { "at_ms": 3000, "do": "heal" },
         { "do": "propose", "node": 0, "value": "x" }
     ]);
-    let mut session = Session::new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
+    let mut session = Session::try_new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
     session.play(2_000_000, 100_000);
     assert!(session.perform(Verb::Heal) && session.perform(Verb::Cut { from: N0, to: N1 }));
     session.run();
@@ -350,7 +350,7 @@ fn scripted_network_steps_are_skipped_after_a_user_changes_the_network() {
     assert_eq!(events_of(&session, EventKind::Heal).len(), 1);
     assert_eq!(events_of(&session, EventKind::Ask)[0].at, 3_000_000, "other steps keep their times");
 
-    let mut written = Session::new(Session::as_scenario(session.recording()).unwrap()).unwrap();
+    let mut written = Session::try_new(Session::as_scenario(session.recording()).unwrap()).unwrap();
     written.run();
     assert_eq!(written.world().trace().events.len(), session.world().trace().events.len());
 }

@@ -113,7 +113,7 @@ impl Moment<'_> {
 pub fn visit(seed: u64, mut examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
     if seed % 4 == 3 {
-        let scenario = library::LIBRARY[random.below(library::LIBRARY.len() as u64) as usize].scenario().unwrap();
+        let scenario = library::LIBRARY[random.below(library::LIBRARY.len() as u64) as usize].try_scenario().unwrap();
         return play_visit(seed, random, scenario, true, examine);
     }
     let nodes = random.within(2, 9) as u8;
@@ -128,7 +128,7 @@ pub fn visit(seed: u64, mut examine: impl FnMut(&Moment<'_>)) {
 fn play_visit(seed: u64, mut random: Random, scenario: Scenario, scripted: bool, mut examine: impl FnMut(&Moment<'_>)) {
     let nodes = u64::from(scenario.nodes);
     let max_events = nodes * if scenario.clients.is_some() { 25 } else { 2 };
-    let (mut session, mut past) = (Session::new(scenario).unwrap(), Past::default());
+    let (mut session, mut past) = (Session::try_new(scenario).unwrap(), Past::default());
     let takes_over = (!scripted && random.below(3) == 0).then(|| random.below(SAMPLES / 2));
     play(&mut session, &mut past, nodes);
     for sample in 0..SAMPLES {

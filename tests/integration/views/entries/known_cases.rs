@@ -72,8 +72,8 @@ fn an_empty_column_has_no_heading() {
 
 #[test]
 fn the_older_entry_of_figure_8_is_not_chosen_and_its_copies_are_not_counted() {
-    let scenario: Scenario = library::find("raft-figure-8").unwrap().scenario().unwrap();
-    let mut session = Session::new(scenario).unwrap();
+    let scenario: Scenario = library::find("raft-figure-8").unwrap().try_scenario().unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     let mut moments = 0;
     while session.step() {
         let world = session.world();
@@ -100,7 +100,7 @@ fn the_diagram_does_not_explain_the_commit_of_an_older_entry_by_its_own_copies()
         {"do": "partition", "groups": [[0]]}, {"do": "propose", "node": 0, "value": "red"}, {"do": "settle"},
         {"do": "crash", "node": 0}, {"do": "restart", "node": 0}, {"do": "heal"},
         {"do": "fire", "node": 0, "timer": "Election"}, {"do": "settle"}]}"#;
-    let mut session = Session::new(Scenario::from_json(json).unwrap()).unwrap();
+    let mut session = Session::try_new(Scenario::try_from_json(json).unwrap()).unwrap();
     session.run();
     let detail = EventDetail::of(&session, confirmed_at(&session, 2).unwrap()).unwrap();
     assert_eq!(Confirmation::of(&session, &detail).map(|found| found.name), None);

@@ -34,7 +34,7 @@ pub fn scenario(protocol: &str, seed: u64) -> Scenario {
 pub fn play(scenario: Scenario, mut visit: impl FnMut(&Session, bool)) -> Session {
     let mut random = Random::stream(scenario.seed, 2);
     let nodes = u64::from(scenario.nodes);
-    let mut session = Session::new(scenario).unwrap();
+    let mut session = Session::try_new(scenario).unwrap();
     for _ in 0..FAULTS {
         // A short interval lets a fault hit an election, or the first messages after a repair.
         let max_events = if random.below(3) == 0 { 4 * nodes } else { 70 * nodes };
@@ -62,7 +62,7 @@ fn random_fault_or_repair(random: &mut Random, world: &World) -> Option<Verb> {
         return (count > 2 && down.is_none() && random.below(3) == 0).then_some(Verb::Crash { node: any });
     }
     Some(match (random.below(8), down) {
-        (0..=4, _) if !world.network().whole() => Verb::Heal,
+        (0..=4, _) if !world.network().is_fully_connected() => Verb::Heal,
         (0..=4, Some(node)) if world.scenario().protocol.restarts => Verb::Restart { node, disk_lost: false },
         (0..=2 | 5, _) => {
             let side: NodeSet = NodeId::all(count).filter(|node| *node == leader || random.below(5) == 0).collect();

@@ -234,7 +234,7 @@ fn look_up_transitions(cache: &TransitionCache, state: &State, events: &mut [Pos
     true
 }
 
-/// Calls `try_lock` until it succeeds, at most [`MAX_SPINS`] times.
+/// Calls `lock` until it succeeds, at most [`MAX_SPINS`] times.
 fn spin_for_lock<T>(try_lock: impl Fn() -> Option<T>) -> Option<T> {
     for _ in 0..MAX_SPINS {
         if let Some(guard) = try_lock() {

@@ -30,7 +30,7 @@ pub fn build(
     scenario.stop = Stop { at_us: None, events: None, quiescent: false };
     let scenario = Arc::new(scenario);
     let interventions = world.interventions().to_vec();
-    let timeline = Timeline::try_new(scenario.clone(), interventions, Options::default(), world.adversary(), None)?;
+    let timeline = Timeline::new(scenario.clone(), interventions, Options::default(), world.adversary(), None)?;
     let mut replayer = Replayer { timeline, restarts_at_once, proposals };
     replayer.take_over(world, seed)?;
 

@@ -99,7 +99,7 @@ fn replay_violation(
 ) -> Result<CounterexampleRun, ReplayError> {
     let mut run = match origin {
         Origin::Start(scenario) if runs_in_rounds(scenario) => synchronous_run::build(scenario, trace)?,
-        Origin::Start(scenario) => manual_run::try_of(scenario, trace, restarts_at_once)?,
+        Origin::Start(scenario) => manual_run::of(scenario, trace, restarts_at_once)?,
         Origin::Run(world) => continued_run::build(world, trace, restarts_at_once, origin.proposals().collect())?,
     };
     if !run.violated.iter().any(|violated| violated.name == property) {
@@ -157,7 +157,7 @@ fn add_learning_steps(
 ) -> Result<Vec<TraceStep>, ReplayError> {
     let mut question = Question { only: Name::of(name).into_iter().collect(), ..question.clone() };
     question.reductions.learners = false;
-    let model = ClusterModel::try_of(origin, &question)?;
+    let model = ClusterModel::of(origin, &question)?;
     let property = model.properties().iter().position(|property| property.name == name).unwrap_or(0);
 
     let mut state = model.starts()[0].clone();

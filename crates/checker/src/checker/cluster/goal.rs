@@ -49,7 +49,7 @@ fn quantity_names() -> Vec<&'static str> {
 impl Goal {
     /// Parses a comma-separated list of `quantity=value` or `quantity@node=value`, such as `"committed=1"` or
     /// `"leads@0=1,epoch@0=2"`. `nodes` is the size of the cluster.
-    pub fn try_parse(text: &str, nodes: u8) -> Result<Goal, GoalError> {
+    pub fn parse(text: &str, nodes: u8) -> Result<Goal, GoalError> {
         let conditions: Option<Vec<Condition>> = text.split(',').map(|part| Condition::parse(part, nodes)).collect();
         let conditions = conditions.ok_or_else(|| GoalError { text: text.to_owned() })?;
         Ok(Goal { text: text.to_owned(), conditions })
@@ -97,7 +97,7 @@ mod tests {
             Goal::parse("leads@0=1,epoch@0=2", 3).is_ok_and(|goal| goal.names(NodeId(0)) && !goal.names(NodeId(1)))
         );
         for text in ["", "leads", "leads=x", "leads@3=1", "leads@x=1", "lead=1", "leads=1,"] {
-            let error = Goal::parse(text, 3).expect_err(text);
+            let error = Goal::parse(text, 3).expect_err(text).to_string();
             assert_eq!(
                 error,
                 format!(

@@ -47,16 +47,12 @@ impl CounterexampleRun {
 
 /// Builds the run that takes the steps of `trace` from the start of `scenario`. `restarts_at_once` says whether a crash
 /// includes the restart.
-pub fn try_of(
-    scenario: &Scenario,
-    trace: &[TraceStep],
-    restarts_at_once: bool,
-) -> Result<CounterexampleRun, ReplayError> {
+pub fn of(scenario: &Scenario, trace: &[TraceStep], restarts_at_once: bool) -> Result<CounterexampleRun, ReplayError> {
     let seed = find_seed(trace).ok_or(ReplayError::NoSeed)?;
     build_with_seed(scenario, seed, trace, restarts_at_once)
 }
 
-/// Works like [`try_of`], but with a given seed.
+/// Works like [`of`], but with a given seed.
 pub(super) fn build_with_seed(
     scenario: &Scenario,
     seed: u64,
@@ -161,7 +157,7 @@ pub(super) fn simulate(run: &Scenario) -> Result<World, ReplayError> {
 
 /// Runs the events before `end_us`, and returns the world.
 pub(crate) fn world_until(run: &Scenario, end_us: u64) -> Result<World, ReplayError> {
-    let mut world = World::try_new(Arc::new(run.clone()), Arc::default(), Options::default())?;
+    let mut world = World::new(Arc::new(run.clone()), Arc::default(), Options::default())?;
     while world.next_at().is_some_and(|at| at < end_us) && world.step() {}
     match world.ended() {
         Some(simulation::EndReason::Refused(reason)) if world.failure().is_none() => {
@@ -256,9 +252,4 @@ pub(crate) fn last_violation(world: &World) -> (u32, Vec<Property>) {
     let last = violated.iter().map(|(event, _)| *event).max().unwrap_or(final_event);
     violated.retain(|(event, _)| *event == last);
     (last, violated.into_iter().map(|(_, property)| property).collect())
-}
-
-/// Like [`try_of`], but returns the error as text.
-pub fn of(scenario: &Scenario, trace: &[TraceStep], restarts_at_once: bool) -> Result<CounterexampleRun, String> {
-    try_of(scenario, trace, restarts_at_once).map_err(|error| error.to_string())
 }

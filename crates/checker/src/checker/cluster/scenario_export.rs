@@ -64,7 +64,7 @@ const AUX_RESTART: u8 = 1;
 /// Replays the run of `world`. Returns its steps so far, and the values that clients requested.
 fn past_steps(world: &World) -> Option<(Vec<TraceStep>, Vec<String>)> {
     let interventions = Arc::new(world.interventions().to_vec());
-    let mut replay = World::try_new(world.scenario().clone(), interventions, Options::default()).ok()?;
+    let mut replay = World::new(world.scenario().clone(), interventions, Options::default()).ok()?;
     if let Some(adversary) = world.adversary() {
         replay.set_adversary(adversary);
     }

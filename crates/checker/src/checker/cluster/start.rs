@@ -79,16 +79,16 @@ impl<'a> Origin<'a> {
 
 impl ClusterModel {
     /// Creates the model of all runs from `origin`.
-    pub fn try_of(origin: Origin<'_>, question: &Question) -> Result<ClusterModel, ModelError> {
+    pub fn of(origin: Origin<'_>, question: &Question) -> Result<ClusterModel, ModelError> {
         match origin {
-            Origin::Start(scenario) => ClusterModel::try_of_scenario(scenario, question),
-            Origin::Run(world) => ClusterModel::try_of_world(world, question),
+            Origin::Start(scenario) => ClusterModel::of_scenario(scenario, question),
+            Origin::Run(world) => ClusterModel::of_world(world, question),
         }
     }
 
     /// Creates the model of all runs from the start of `scenario`, whose `propose` steps give the values that clients
     /// may request.
-    pub fn try_of_scenario(scenario: &Scenario, question: &Question) -> Result<ClusterModel, ModelError> {
+    pub fn of_scenario(scenario: &Scenario, question: &Question) -> Result<ClusterModel, ModelError> {
         let mut cache = prepare(scenario, question, None)?;
         let node_count = usize::from(scenario.nodes);
         let disk = cache.handlers.empty_disk();
@@ -103,7 +103,7 @@ impl ClusterModel {
 
     /// Creates the model of everything that may happen from the present state of a run on. Pending writes count as
     /// done, partitions as healed and paused nodes as slow. The rest of the script says what clients may ask for.
-    pub fn try_of_world(world: &World, question: &Question) -> Result<ClusterModel, ModelError> {
+    pub fn of_world(world: &World, question: &Question) -> Result<ClusterModel, ModelError> {
         let scenario = world.scenario();
         let mut cache = prepare(scenario, question, Some(world))?;
         // In a simulated run, clients retry on their own timeouts, so the search adds no retries.
@@ -214,7 +214,7 @@ pub(crate) fn prepare(
     if world.is_some_and(|world| world.byzantine_nodes() != world.byzantine_config().nodes) {
         return Err(ModelError::ByzantineFaultsPending);
     }
-    let handlers = info.try_handlers(&scenario.setup())?;
+    let handlers = info.handlers(&scenario.setup())?;
     let requests = client_requests(scenario, &question.bounds, world)?;
     let checked = CheckedProperties {
         nodes: usize::from(scenario.nodes),

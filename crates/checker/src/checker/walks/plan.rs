@@ -102,7 +102,7 @@ impl Plan {
     fn has_fixed_members(&self, scenario: &Scenario) -> bool {
         let nodes = (*self.nodes.end()).clamp(1, MAX_NODES as u8);
         let largest = Scenario { nodes, script: Vec::new(), ..scenario.clone() };
-        let world = World::try_new(Arc::new(largest), Arc::default(), Options::default());
+        let world = World::new(Arc::new(largest), Arc::default(), Options::default());
         membership_requests(scenario, nodes).is_empty()
             && world.is_ok_and(|world| world.members().len() == usize::from(nodes))
     }
@@ -195,7 +195,7 @@ fn valid_sizes(scenario: &Scenario, plan: &Plan) -> Result<Vec<u8>, PlanError> {
     let mut sizes: Vec<u8> = plan.nodes.clone().filter(|nodes| handlers(scenario, *nodes).is_ok()).collect();
 
     // Skip sizes that are too small to tolerate the scenario's Byzantine nodes, since a violation is expected there.
-    let byzantine_count = ByzantineConfig::try_read(&scenario.setup())?.nodes.len();
+    let byzantine_count = ByzantineConfig::read(&scenario.setup())?.nodes.len();
     let tolerates = |nodes: u8| byzantine_count <= scenario.protocol.tolerated_byzantine_nodes(nodes.into());
     if tolerates(scenario.nodes) && !sizes.is_empty() {
         sizes.retain(|nodes| tolerates(*nodes));
@@ -207,5 +207,5 @@ fn valid_sizes(scenario: &Scenario, plan: &Plan) -> Result<Vec<u8>, PlanError> {
 }
 
 fn handlers(scenario: &Scenario, nodes: u8) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
-    scenario.protocol.try_handlers(&Setup { nodes: nodes.into(), ..scenario.setup() })
+    scenario.protocol.handlers(&Setup { nodes: nodes.into(), ..scenario.setup() })
 }

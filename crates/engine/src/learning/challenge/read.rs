@@ -80,13 +80,13 @@ const RULE_CHOICES: usize = 4;
 
 impl Challenge {
     /// Reads a challenge. The error is one sentence that begins with the field's path.
-    pub fn try_from_json(text: &str) -> Result<Challenge, DocumentError> {
+    pub fn from_json(text: &str) -> Result<Challenge, DocumentError> {
         Challenge::read(&parse_json(text)?)
     }
 
     pub(in crate::learning) fn read(json: &Value) -> Result<Challenge, DocumentError> {
         let object = open_versioned(json, &Path::Root("the challenge"))?;
-        object.try_check("a challenge", FIELDS)?;
+        object.check("a challenge", FIELDS)?;
         let scenario = read_scenario(&object)?.ok_or_else(|| object.missing("scenario", "a scenario"))?;
         let goal = read_condition(&object, "goal", scenario.nodes)?;
 
@@ -95,21 +95,21 @@ impl Challenge {
             help.hints.insert(0, read_text(&object, "hint", MAX_FIRST_HINT_CHARS)?);
         }
 
-        let handout = object.try_optional("handout", "true or false", Value::as_bool)?.unwrap_or(false);
+        let handout = object.optional("handout", "true or false", Value::as_bool)?.unwrap_or(false);
         if handout && let Some(field) = SOLUTION_FIELDS.iter().find(|field| object.get(field).is_some()) {
             return Err(object.field_error(field, DocumentProblem::SolutionInHandout).into());
         }
         help.withhold_solution |= handout;
 
         let challenge = Challenge {
-            id: object.try_required("id", EXPECTED_ID, parse_id)?,
+            id: object.required("id", EXPECTED_ID, parse_id)?,
             title: read_text(&object, "title", MAX_TITLE_CHARS)?,
             mission: read_text(&object, "mission", MAX_MISSION_CHARS)?,
             allow: read_allowed_verbs(&object)?,
             limits: read_limits(&object)?,
             keep: read_kept_assumptions(&object)?,
             twin: read_twin(&object, &scenario)?,
-            apart_us: object.try_integer("apart_ms", "a number of milliseconds", 1, bounds::AT_MS)?.map(|ms| ms * 1000),
+            apart_us: object.integer("apart_ms", "a number of milliseconds", 1, bounds::AT_MS)?.map(|ms| ms * 1000),
             solution: if handout { Solution::Steps(Vec::new()) } else { read_solution(&object, &scenario, &goal)? },
             rules: if handout { Vec::new() } else { read_rules(&object, &scenario)? },
             why: read_explanations(&object)?,
@@ -133,7 +133,7 @@ impl Challenge {
         }
 
         let opening = match self.scenario.network.scheduler {
-            Scheduler::Manual => self.try_open()?.world().now().next_multiple_of(1000),
+            Scheduler::Manual => self.open()?.world().now().next_multiple_of(1000),
             Scheduler::Random | Scheduler::Adversary => self.scenario.opens_at_us.unwrap_or(0),
         };
         let dead_ends = self.help.dead_ends.iter_mut().map(|dead_end| ("dead_ends", &mut dead_end.when));
@@ -157,13 +157,13 @@ fn read_allowed_verbs(challenge: &Object<'_>) -> Result<Vec<&'static str>, Docum
 fn read_limits(challenge: &Object<'_>) -> Result<Limits, FieldError> {
     let Some(json) = challenge.get("limits") else { return Ok(Limits::default()) };
     let path = challenge.path_of("limits");
-    let object = Object::try_open(json, &path, "limits", &["interventions", "crashes", "late_ms"])?;
+    let object = Object::open(json, &path, "limits", &["interventions", "crashes", "late_ms"])?;
     let read_limit =
-        |name| Ok::<_, FieldError>(object.try_integer(name, "a number", 0, MAX_LIMIT)?.map(|limit| limit as usize));
+        |name| Ok::<_, FieldError>(object.integer(name, "a number", 0, MAX_LIMIT)?.map(|limit| limit as usize));
     Ok(Limits {
         interventions: read_limit("interventions")?,
         crashes: read_limit("crashes")?,
-        late_us: object.try_integer("late_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.map(|ms| ms * 1000),
+        late_us: object.integer("late_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.map(|ms| ms * 1000),
     })
 }
 
@@ -180,14 +180,14 @@ fn read_kept_assumptions(challenge: &Object<'_>) -> Result<Vec<Assumption>, Docu
 fn read_twin(challenge: &Object<'_>, scenario: &Scenario) -> Result<Option<Twin>, DocumentError> {
     let Some(json) = challenge.get("twin") else { return Ok(None) };
     let path = challenge.path_of("twin");
-    let object = Object::try_open(json, &path, "twin", &["node", "script"])?;
+    let object = Object::open(json, &path, "twin", &["node", "script"])?;
     let last = u64::from(scenario.nodes) - 1;
-    let node = object.try_required("node", format!("a node from 0 to {last}"), |json| unsigned(json, 0, last))?;
+    let node = object.required("node", format!("a node from 0 to {last}"), |json| unsigned(json, 0, last))?;
     let steps =
-        parse::steps(object.try_required("script", "an array of steps", Some)?, &object.path_of("script"), scenario)?;
+        parse::steps(object.required("script", "an array of steps", Some)?, &object.path_of("script"), scenario)?;
     let script = scenario.script.iter().cloned().chain(steps).collect();
     let scenario =
-        Scenario { script, ..scenario.clone() }.try_checked().map_err(|error| DocumentError::nested(&path, error))?;
+        Scenario { script, ..scenario.clone() }.checked().map_err(|error| DocumentError::nested(&path, error))?;
     Ok(Some(Twin { node: NodeId(node as u8), scenario }))
 }
 
@@ -201,11 +201,11 @@ fn read_solution(challenge: &Object<'_>, scenario: &Scenario, goal: &Condition) 
             };
             let path = challenge.path_of("impossible");
             let fields = ["crashes", "restarts", "lost_disks", "timeouts", "epochs", "states"];
-            Object::try_open(json, &path, "impossible", &fields)?;
+            Object::open(json, &path, "impossible", &fields)?;
             let mut request = json.clone();
             request["properties"] = [name.text()].into_iter().collect();
             let request = request.to_string();
-            CheckRequest::try_from_json(&request, scenario).map_err(DocumentError::SearchBounds)?;
+            CheckRequest::from_json(&request, scenario).map_err(DocumentError::SearchBounds)?;
             Ok(Solution::Impossible { request })
         }
         _ => Err(challenge.expected("solution", "either solution or impossible").into()),
@@ -214,7 +214,7 @@ fn read_solution(challenge: &Object<'_>, scenario: &Scenario, goal: &Condition) 
 
 fn read_explanations(challenge: &Object<'_>) -> Result<Vec<Explanation>, DocumentError> {
     let explanations = read_optional_array(challenge, "why", "an array of reasons", |json, path| {
-        let reason = Object::try_open(json, path, "a reason", &["text", "reveal"])?;
+        let reason = Object::open(json, path, "a reason", &["text", "reveal"])?;
         Ok(Explanation {
             text: read_text(&reason, "text", MAX_REASON_CHARS)?,
             reveal: read_text(&reason, "reveal", MAX_FEEDBACK_CHARS)?,

@@ -224,7 +224,7 @@ pub fn mark_link(
     link: &Found,
     claim: &mut dyn FnMut() -> Result<Grade, String>,
 ) -> (Mark, bool) {
-    let (recording, notice) = match link::try_decode(&link.run) {
+    let (recording, notice) = match link::decode(&link.run) {
         Ok(decoded) => decoded,
         Err(error) => return (Mark::ungraded(Status::Unreadable, error.to_string()), false),
     };
@@ -290,7 +290,7 @@ pub fn likely_challenges<'a, C: AsRef<Challenge>>(challenges: impl Iterator<Item
 
 /// Returns the indices of the challenges for which a link counts.
 fn answered_by(link: &Found, challenges: &[&Challenge]) -> Vec<usize> {
-    let Ok((recording, _)) = link::try_decode(&link.run) else { return Vec::new() };
+    let Ok((recording, _)) = link::decode(&link.run) else { return Vec::new() };
     // Comparing whole scenarios is slow, and most challenges differ in the protocol.
     let fits = |challenge: &Challenge| {
         challenge.scenario.protocol.id == recording.scenario.protocol.id

@@ -56,8 +56,8 @@ pub struct Table {
 
 impl Table {
     /// Reads a CSV file or a plain list. Fails if it is malformed, too large, or has no submissions.
-    pub fn try_read(bytes: &[u8]) -> Result<Table, TableError> {
-        let table = Table::try_read_class_list(bytes)?;
+    pub fn read(bytes: &[u8]) -> Result<Table, TableError> {
+        let table = Table::read_class_list(bytes)?;
         if table.rows.iter().flat_map(|row| row.source.iter()).all(|cell| cell.answers.is_empty()) {
             let has_answer_text = table
                 .file_columns
@@ -68,10 +68,10 @@ impl Table {
         Ok(table)
     }
 
-    /// Reads a file as [`Table::try_read`] does, but its students need not have handed in anything.
-    pub fn try_read_class_list(bytes: &[u8]) -> Result<Table, TableError> {
-        input::try_check_size(bytes.len() as u64, bounds::BYTES)?;
-        let (text, encoding) = input::try_decode(bytes)?;
+    /// Reads a file as [`Table::read`] does, but its students need not have handed in anything.
+    pub fn read_class_list(bytes: &[u8]) -> Result<Table, TableError> {
+        input::check_size(bytes.len() as u64, bounds::BYTES)?;
+        let (text, encoding) = input::decode(bytes)?;
         let mut table = Table::parse(&text)?;
         if encoding == Encoding::Windows1252 {
             let notice = "the file is read as Windows-1252; if names look wrong, save it as “CSV UTF-8”";
@@ -82,7 +82,7 @@ impl Table {
 
     /// Reads the text of a table, which may have no submissions.
     pub(super) fn parse(text: &str) -> Result<Table, TableError> {
-        let text = input::try_text(text.as_bytes())?;
+        let text = input::text(text.as_bytes())?;
         reject_other_formats(&text)?;
         let records::Records { separator, records, unclosed } = records::read(&text)?;
         let (mut skipped, mut rows): (Vec<_>, Vec<_>) =

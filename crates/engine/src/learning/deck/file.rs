@@ -101,10 +101,9 @@ fn read_entry(json: &Value, path: &Path<'_>) -> Result<DeckEntry, DocumentError>
 }
 
 fn read_narrated_slide(json: &Value, path: &Path<'_>) -> Result<Slide, DocumentError> {
-    let slide = Object::try_open(json, path, "a slide with a caption", NARRATED_FIELDS)?;
-    let text = slide.try_required("link", "the link of a run", Value::as_str)?;
-    let (recording, _) =
-        link::try_decode(text).map_err(|error| DocumentError::nested(&slide.path_of("link"), error))?;
+    let slide = Object::open(json, path, "a slide with a caption", NARRATED_FIELDS)?;
+    let text = slide.required("link", "the link of a run", Value::as_str)?;
+    let (recording, _) = link::decode(text).map_err(|error| DocumentError::nested(&slide.path_of("link"), error))?;
     let narration = Narration::read(&slide)?;
     // The slide opens at the link's cursor, or at the end of the run if there is no cursor.
     if narration.stops.first().is_some_and(|first| recording.cursor.is_none_or(|cursor| cursor >= first.event.into())) {

@@ -2,7 +2,7 @@
 
 use crate::learning::read_text;
 use consensus_simulation::scenario::bounds;
-use consensus_simulation::scenario::fields::{FieldError, Object, try_array};
+use consensus_simulation::scenario::fields::{FieldError, Object, array};
 use consensus_simulation::scenario::json::{self, Path};
 
 /// The text of a slide, and the points at which its playback pauses.
@@ -42,14 +42,14 @@ impl Narration {
             None => Ok(String::new()),
         };
         let path = slide.path_of("stops");
-        let listed = try_array(slide.try_required("stops", "an array of stops", Some)?, &path, "an array of stops")?;
+        let listed = array(slide.required("stops", "an array of stops", Some)?, &path, "an array of stops")?;
         let mut stops: Vec<Stop> = Vec::new();
         for (index, json) in listed.iter().enumerate() {
             let path = Path::Index(&path, index);
-            let stop = Object::try_open(json, &path, "a stop", &["event", "beat", "text"])?;
+            let stop = Object::open(json, &path, "a stop", &["event", "beat", "text"])?;
             let expected = format!("a number of events from 1 to {}", bounds::EVENTS);
-            let event = stop.try_required("event", expected, |json| json::unsigned(json, 1, bounds::EVENTS))? as u32;
-            let beat = stop.try_integer("beat", "a number", 1, u8::MAX.into())?.unwrap_or(1) as u8;
+            let event = stop.required("event", expected, |json| json::unsigned(json, 1, bounds::EVENTS))? as u32;
+            let beat = stop.integer("beat", "a number", 1, u8::MAX.into())?.unwrap_or(1) as u8;
             if stops.last().is_some_and(|last| (last.event, last.beat) >= (event, beat)) {
                 return Err(FieldError::expected(&path, "a stop after the previous one"));
             }

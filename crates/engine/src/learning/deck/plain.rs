@@ -2,7 +2,7 @@
 
 use super::Narration;
 use crate::learning::read_text;
-use consensus_simulation::scenario::fields::{FieldError, Object, try_array};
+use consensus_simulation::scenario::fields::{FieldError, Object, array};
 use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 use std::ops::RangeInclusive;
@@ -46,7 +46,7 @@ impl PlainSlide {
     }
 
     pub(super) fn read(json: &Value, path: &Path<'_>) -> Result<PlainSlide, FieldError> {
-        let slide = Object::try_open(json, path, "a slide without a run", FIELDS)?;
+        let slide = Object::open(json, path, "a slide without a run", FIELDS)?;
         let caption = read_text(&slide, "caption", Narration::CAPTION_CHARS)?;
         let text = match slide.get("text") {
             Some(_) => read_text(&slide, "text", Narration::TEXT_CHARS)?,
@@ -76,7 +76,7 @@ fn read_bounded_array<T>(
     read: fn(&Value, &Path<'_>) -> Result<T, FieldError>,
 ) -> Result<Vec<T>, FieldError> {
     let expected = format!("an array of {} to {} {noun}", lengths.start(), lengths.end());
-    let items = try_array(json, path, &expected)?;
+    let items = array(json, path, &expected)?;
     if !lengths.contains(&items.len()) {
         return Err(FieldError::invalid(path, expected, items.len()));
     }
@@ -84,7 +84,7 @@ fn read_bounded_array<T>(
 }
 
 fn read_definition(json: &Value, path: &Path<'_>) -> Result<Definition, FieldError> {
-    let object = Object::try_open(json, path, "a definition", &["term", "text"])?;
+    let object = Object::open(json, path, "a definition", &["term", "text"])?;
     let term = read_text(&object, "term", PlainSlide::TERM_CHARS)?;
     Ok(Definition { term, text: read_text(&object, "text", Narration::TEXT_CHARS)? })
 }

@@ -10,7 +10,7 @@ use consensus_simulation::scenario::{Scenario, Step};
 impl Lesson {
     /// Returns the run at the beginning of a step, with the preceding questions played through. Returns `None` if there
     /// is no run yet, or if it depends on how the learner did earlier tasks.
-    pub fn try_open(&self, step: usize) -> Result<Option<Session>, SettingsError> {
+    pub fn open(&self, step: usize) -> Result<Option<Session>, SettingsError> {
         let steps = &self.steps[..=step.min(self.steps.len() - 1)];
 
         // The run begins at the latest step that has a scenario.
@@ -39,8 +39,8 @@ impl Lesson {
     }
 
     /// Returns the run of a step after the reference solution has done its tasks.
-    pub fn try_solved(&self, step: usize) -> Result<Session, SolutionError> {
-        match (self.steps.get(step).map(|step| &step.exercise), self.try_open(step)?) {
+    pub fn solved(&self, step: usize) -> Result<Session, SolutionError> {
+        match (self.steps.get(step).map(|step| &step.exercise), self.open(step)?) {
             (Some(Exercise::Tasks { tasks, solution, .. }), Some(mut session)) => {
                 do_tasks(&mut session, tasks, solution).map(|()| session)
             }
@@ -50,7 +50,7 @@ impl Lesson {
 
     /// Validates the lesson by playing it: every `until` is reached, every question has right and wrong answers, and
     /// the solutions complete all tasks. The error names the step.
-    pub fn try_check(&self) -> Result<(), LessonError> {
+    pub fn check(&self) -> Result<(), LessonError> {
         let mut session = None;
         for (index, step) in self.steps.iter().enumerate() {
             check_step(step, &mut session).map_err(|cause| LessonError { step: index, cause })?;
@@ -75,7 +75,7 @@ fn check_step(step: &LessonStep, session: &mut Option<Session>) -> Result<(), Le
         (Exercise::Tasks { tasks, solution, .. }, Some(session)) => {
             let begin = session.world().events();
             do_tasks(session, tasks, solution)?;
-            Ok(step.help.try_check(begin, session.world())?)
+            Ok(step.help.check(begin, session.world())?)
         }
         _ => Ok(()),
     }
@@ -121,7 +121,7 @@ fn check_question(question: &Question, session: &mut Session) -> Result<(), Less
 
 /// Plays a solution, and goes on until all tasks are done.
 fn do_tasks(session: &mut Session, tasks: &[Task], solution: &[Step]) -> Result<(), SolutionError> {
-    solution::try_play(session, solution)?;
+    solution::play(session, solution)?;
     let undone = tasks.iter().position(|task| !session.run_until(task.done.clone()));
     undone.map_or(Ok(()), |index| Err(SolutionError::TaskNotDone { index }))
 }

@@ -53,13 +53,13 @@ const MAX_SOURCE_CHARS: usize = 300;
 
 impl Lesson {
     /// Reads a lesson. The error is one sentence that begins with the field's path.
-    pub fn try_from_json(text: &str) -> Result<Lesson, DocumentError> {
+    pub fn from_json(text: &str) -> Result<Lesson, DocumentError> {
         Lesson::read(&parse_json(text)?)
     }
 
     pub(in crate::learning) fn read(json: &Value) -> Result<Lesson, DocumentError> {
         let object = open_versioned(json, &Path::Root("the lesson"))?;
-        object.try_check("a lesson", FIELDS)?;
+        object.check("a lesson", FIELDS)?;
         // The run that a step without a scenario continues.
         let mut run: Option<Scenario> = None;
         let steps = read_array(&object, "steps", "an array of steps", |json, path| {
@@ -72,10 +72,10 @@ impl Lesson {
             Ok(step)
         })?;
         Ok(Lesson {
-            id: object.try_required("id", EXPECTED_ID, parse_id)?,
+            id: object.required("id", EXPECTED_ID, parse_id)?,
             title: read_text(&object, "title", MAX_TITLE_CHARS)?,
             summary: read_text(&object, "summary", MAX_QUESTION_CHARS)?,
-            minutes: object.try_required("minutes", "a number from 1 to 60", |json| unsigned(json, 1, 60))? as u8,
+            minutes: object.required("minutes", "a number from 1 to 60", |json| unsigned(json, 1, 60))? as u8,
             steps,
             remember: read_optional_array(&object, "remember", "an array of things to remember", read_takeaway)?,
         })
@@ -91,9 +91,9 @@ fn read_practice(json: &Value, path: &Path<'_>) -> Result<Practice, DocumentErro
             seed: None,
         });
     }
-    let object = Object::try_open(json, path, "a practice question", &["kind", "seed"])?;
-    let seed = object.try_integer("seed", "a seed", 0, u32::MAX.into())?;
-    Ok(Practice { kind: object.try_required("kind", expected, kind)?, seed })
+    let object = Object::open(json, path, "a practice question", &["kind", "seed"])?;
+    let seed = object.integer("seed", "a seed", 0, u32::MAX.into())?;
+    Ok(Practice { kind: object.required("kind", expected, kind)?, seed })
 }
 
 fn check_topic(json: &Value, path: &Path<'_>) -> Result<(), DocumentError> {
@@ -104,7 +104,7 @@ fn check_topic(json: &Value, path: &Path<'_>) -> Result<(), DocumentError> {
 }
 
 fn read_takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, DocumentError> {
-    let object = Object::try_open(json, path, "a thing to remember", &["term", "statement", "source"])?;
+    let object = Object::open(json, path, "a thing to remember", &["term", "statement", "source"])?;
     Ok(Takeaway {
         term: read_text(&object, "term", MAX_TITLE_CHARS)?,
         statement: read_text(&object, "statement", MAX_STATEMENT_CHARS)?,
@@ -114,7 +114,7 @@ fn read_takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, DocumentErro
 
 /// Reads a step. `previous` is the scenario that the step continues if it has none of its own.
 fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Result<LessonStep, DocumentError> {
-    let object = Object::try_raw(json, path)?;
+    let object = Object::raw(json, path)?;
 
     // The first of these fields that is present determines the kind of step, and which other fields it can have.
     let kinds = [
@@ -125,7 +125,7 @@ fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Resu
     ];
     let kind = kinds.iter().find(|(name, _)| object.get(name).is_some());
     let known = [STEP_FIELDS, kind.map_or(&[], |(_, fields)| *fields)].concat();
-    object.try_check("this step", &known)?;
+    object.check("this step", &known)?;
 
     let own_scenario = read_scenario(&object)?;
     let scenario = own_scenario.as_ref().or(previous.as_ref());
@@ -167,22 +167,22 @@ fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Resu
 
 fn read_tasks(step: &Object<'_>, scenario: &Scenario) -> Result<Exercise, DocumentError> {
     let tasks = read_array(step, "tasks", "an array of tasks", |json, path| {
-        let task = Object::try_open(json, path, "a task", &["text", "done"])?;
+        let task = Object::open(json, path, "a task", &["text", "done"])?;
         Ok(Task {
             text: read_text(&task, "text", MAX_LABEL_CHARS)?,
             done: read_condition(&task, "done", scenario.nodes)?,
         })
     })?;
-    let solution = step.try_required("solution", "an array of steps", Some)?;
+    let solution = step.required("solution", "an array of steps", Some)?;
     let after = if step.get("after").is_some() { read_text(step, "after", MAX_FEEDBACK_CHARS)? } else { String::new() };
     Ok(Exercise::Tasks { tasks, solution: parse::steps(solution, &step.path_of("solution"), scenario)?, after })
 }
 
 /// Reads the field `reveal`, which has a reply for each of `names`.
 fn read_replies<const N: usize>(step: &Object<'_>, names: [&str; N]) -> Result<[String; N], FieldError> {
-    let json = step.try_required("reveal", format!("an object with {}", list(&names)), Some)?;
+    let json = step.required("reveal", format!("an object with {}", list(&names)), Some)?;
     let path = step.path_of("reveal");
-    let reveal = Object::try_open(json, &path, "reveal", &names)?;
+    let reveal = Object::open(json, &path, "reveal", &names)?;
     let replies =
         names.iter().map(|name| read_text(&reveal, name, MAX_FEEDBACK_CHARS)).collect::<Result<Vec<_>, _>>()?;
     Ok(replies.try_into().expect("a reply for each name"))
@@ -193,26 +193,26 @@ fn read_question(step: &Object<'_>, scenario: &Scenario) -> Result<Question, Doc
     let expected = "\"node\", \"command\", \"moment\", {\"nodes\": 2} or an array of choices";
     // Builds one condition per node, by substituting the node for the placeholder.
     let condition_per_node = || {
-        let right = step.try_required("right", "a condition that names \"answer\"", Some)?;
+        let right = step.required("right", "a condition that names \"answer\"", Some)?;
         let path = step.path_of("right");
         let right = (0..nodes).map(|node| condition::read(&substitute_answer(right, &node.into()), &path, nodes));
         right.collect::<Result<Vec<_>, _>>()
     };
-    let answers = match step.try_required("answer", expected, Some)? {
+    let answers = match step.required("answer", expected, Some)? {
         Value::String(kind) if kind == "node" => {
             let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
             Answers::Node { right: condition_per_node()?, if_right, if_wrong }
         }
         Value::String(kind) if kind == "command" => {
             let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
-            let right = step.try_required("right", "a condition that names \"answer\"", Some)?.clone();
+            let right = step.required("right", "a condition that names \"answer\"", Some)?.clone();
             condition::read(&right, &step.path_of("right"), nodes)?;
             Answers::Command { right, if_right, if_wrong }
         }
         Value::Object(fields) if fields.len() == 1 && fields.contains_key("nodes") => {
             let path = step.path_of("answer");
-            let answer = Object::try_raw(step.try_required("answer", expected, Some)?, &path)?;
-            let count = answer.try_integer("nodes", "a number of nodes", 2, nodes.into())?.unwrap_or(2) as usize;
+            let answer = Object::raw(step.required("answer", expected, Some)?, &path)?;
+            let count = answer.integer("nodes", "a number of nodes", 2, nodes.into())?.unwrap_or(2) as usize;
             let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
             Answers::Order { count, right: condition_per_node()?, if_right, if_wrong }
         }
@@ -235,7 +235,7 @@ fn read_choices(step: &Object<'_>, nodes: u8) -> Result<Vec<Choice>, DocumentErr
         return Err(step.field_error(name, DocumentProblem::BelongsInChoice).into());
     }
     let choices = read_array(step, "answer", "an array of choices", |json, path| {
-        let choice = Object::try_open(json, path, "a choice", &["text", "right", "reveal"])?;
+        let choice = Object::open(json, path, "a choice", &["text", "right", "reveal"])?;
         let sentence = read_text(&choice, "text", MAX_LABEL_CHARS)?;
         let reveal = read_text(&choice, "reveal", MAX_FEEDBACK_CHARS)?;
         if ["yes", "no"].contains(&sentence.to_ascii_lowercase().as_str()) {

@@ -165,7 +165,7 @@ pub fn fork(one: &World, other: &World, from: u32) -> Result<u32, FigureError> {
 
 /// Replays a run from its start, and yields the hash of the trace after each event.
 fn hashes(world: &World) -> impl Iterator<Item = u64> {
-    let mut replay = world.try_at_start().ok();
+    let mut replay = world.at_start().ok();
     std::iter::from_fn(move || {
         let world = replay.as_mut()?;
         if world.step() { Some(world.trace().hash()) } else { None }

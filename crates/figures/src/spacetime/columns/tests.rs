@@ -20,7 +20,7 @@ const EVENTS_PER_RUN: u32 = 900;
 /// run's data, the layout, and a description of the case for failure messages.
 fn for_random_excerpts(mut check: impl FnMut(&Source<'_>, &Plan, &str)) {
     for Case { protocol, seed, .. } in cases(0..RUNS_PER_PROTOCOL * CYCLE) {
-        let session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
+        let session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
         let mut transcript = Transcript::new(&session, 0);
         let mut milestones = Milestones::default();
         transcript.read(EVENTS_PER_RUN);

@@ -54,8 +54,8 @@ impl Draft {
     }
 
     /// Parses and validates a file, and infers its kind from its fields.
-    pub fn try_from_file(text: &str) -> Result<Draft, DraftError> {
-        let file = json::try_parse(text.as_bytes())?;
+    pub fn from_file(text: &str) -> Result<Draft, DraftError> {
+        let file = json::parse(text.as_bytes())?;
         let has_field = |field: &str| file.get(field).is_some();
         if Header::read(&file).handout {
             return Err(DraftError::IsHandout);
@@ -73,7 +73,7 @@ impl Draft {
             Kind::Course
         };
         let draft = Draft::new(kind, file);
-        draft.try_text()?;
+        draft.text()?;
         Ok(draft)
     }
 
@@ -95,13 +95,13 @@ impl Draft {
     }
 
     /// Serialises the file, and validates it with the parser of its format.
-    pub fn try_text(&self) -> Result<String, DocumentError> {
+    pub fn text(&self) -> Result<String, DocumentError> {
         let text = self.file.as_object().map(json::file).unwrap_or_default();
         match self.kind {
-            Kind::Challenge => Challenge::try_from_json(&text).map(drop),
-            Kind::Lesson => Lesson::try_from_json(&text).map(drop),
+            Kind::Challenge => Challenge::from_json(&text).map(drop),
+            Kind::Lesson => Lesson::from_json(&text).map(drop),
             Kind::Slides => DeckFile::from_json(&text).map(drop),
-            Kind::Course => Collection::try_from_json(&text).map(drop),
+            Kind::Course => Collection::from_json(&text).map(drop),
         }?;
         Ok(text)
     }

@@ -39,17 +39,12 @@ pub enum SaveError {
 }
 
 /// Validates a draft, and returns the JSON text to save. An error names the invalid field as the editor labels it.
-pub fn try_saved(draft: &Draft) -> Result<String, SaveError> {
+pub fn saved(draft: &Draft) -> Result<String, SaveError> {
     match draft.kind {
         Kind::Challenge => challenge::check_texts(draft)?,
         Kind::Lesson => steps::texts::check_lesson(&draft.file)?,
         Kind::Slides => steps::texts::check_deck(&draft.file)?,
         Kind::Course => {}
     }
-    Ok(draft.try_text()?)
-}
-
-/// Like [`try_saved`], but returns the error as text.
-pub fn saved(draft: &Draft) -> Result<String, String> {
-    try_saved(draft).map_err(|error| error.to_string())
+    Ok(draft.text()?)
 }

@@ -4,5 +4,5 @@
 mod names;
 mod part;
 
-pub use names::{Files, Find, Found, LookupError, Name, Place, Shipped, gather, names, try_gather};
+pub use names::{Files, Find, Found, LookupError, Name, Place, Shipped, gather, names};
 pub use part::{ItemError, Part};

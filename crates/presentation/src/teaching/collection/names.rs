@@ -84,7 +84,7 @@ impl Name {
     }
 
     /// Finds and validates the file. Skips files of another kind, because a lesson and a challenge may share a name.
-    pub fn try_find(&self, find: Find<'_>) -> Result<Found, LookupError> {
+    pub fn find(&self, find: Find<'_>) -> Result<Found, LookupError> {
         let mut first_error = None;
         for place in self.places() {
             let contents = find(&place).map_err(|message| LookupError::Callback { message })?;
@@ -108,7 +108,7 @@ impl Name {
         if self.part == Part::Scenario {
             return true;
         }
-        match json::try_parse(text.as_bytes()) {
+        match json::parse(text.as_bytes()) {
             Ok(file) => Part::of(&file) == Some(self.part),
             Err(_) => json::resembles(text),
         }
@@ -116,13 +116,13 @@ impl Name {
 
     fn parse_item(&self, text: &str) -> Result<Value, ItemError> {
         if self.part == Part::Scenario {
-            return Ok(match Run::try_from_file(text)? {
+            return Ok(match Run::from_file(text)? {
                 Run::Scenario(scenario) => scenario.to_value(),
                 Run::Link(link) => link.trim().into(),
             });
         }
-        let mut file = json::try_parse(text.as_bytes())?;
-        self.part.try_check(&file)?;
+        let mut file = json::parse(text.as_bytes())?;
+        self.part.check(&file)?;
         if let (Part::Deck, Some(fields)) = (self.part, file.as_object_mut()) {
             // A whole collection can serve as a deck. Keep only its slides, or its solutions would reach the students.
             fields.retain(|field, _| ["version", "title", "scenarios"].contains(&field.as_str()));
@@ -158,7 +158,7 @@ pub fn names(collection: &Value) -> Vec<Name> {
     references
 }
 
-/// What [`try_gather`] does with the name of a shipped file.
+/// What [`gather`] does with the name of a shipped file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Shipped {
@@ -169,25 +169,25 @@ pub enum Shipped {
 }
 
 /// Replaces the file references in a collection with the contents of the files.
-pub fn try_gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Result<(), LookupError> {
+pub fn gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Result<(), LookupError> {
     for part in Part::ALL {
         for item in part.items_mut(collection) {
             if let Some(name) = Name::of(part, item) {
-                let found = name.try_find(find)?;
+                let found = name.find(find)?;
                 let inlines_shipped = shipped == Shipped::Replace && part != Part::Exercise;
                 if !found.place.shipped || inlines_shipped {
                     *item = found.item;
                 }
             }
             if part == Part::Deck {
-                try_gather(item, shipped, find)?;
+                gather(item, shipped, find)?;
             }
         }
     }
     Ok(())
 }
 
-/// A cache of prefetched files, for callers that load asynchronously and so cannot block inside [`try_gather`].
+/// A cache of prefetched files, for callers that load asynchronously and so cannot block inside [`gather`].
 #[derive(Clone, Debug, Default)]
 pub struct Files {
     fetched: BTreeMap<Place, Option<String>>,
@@ -241,9 +241,4 @@ impl Files {
     pub fn get(&self, place: &Place) -> Option<String> {
         self.fetched.get(place).cloned().flatten()
     }
-}
-
-/// Like [`try_gather`], but returns the error as text.
-pub fn gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Result<(), String> {
-    try_gather(collection, shipped, find).map_err(|error| error.to_string())
 }

@@ -96,14 +96,14 @@ impl Part {
     }
 
     /// Checks that `file` parses as an item of this kind.
-    pub fn try_check(self, file: &Value) -> Result<(), ItemError> {
+    pub fn check(self, file: &Value) -> Result<(), ItemError> {
         let text = file.to_string();
         match self {
-            Part::Lesson => _ = Lesson::try_from_json(&text)?,
+            Part::Lesson => _ = Lesson::from_json(&text)?,
             Part::Scenario => _ = Scenario::try_from_json(&text)?,
-            Part::Challenge => _ = Challenge::try_from_json(&text)?,
-            Part::Practice => _ = PracticeSet::try_read(file)?,
-            Part::Exercise => _ = Exercise::try_from_json(&text)?,
+            Part::Challenge => _ = Challenge::from_json(&text)?,
+            Part::Practice => _ = PracticeSet::read(file)?,
+            Part::Exercise => _ = Exercise::from_json(&text)?,
             Part::Deck => _ = DeckFile::from_json(&text)?.ok_or(ItemError::NotADeck)?,
         }
         Ok(())

@@ -67,13 +67,13 @@ fn append_with_space(text: &mut String, more: &str) {
 fn render_svg(run: &Run, request: Request) -> Option<String> {
     let (session, beginning) = match run {
         Run::Scenario(scenario) => {
-            let checked = scenario.try_checked().ok()?;
+            let checked = scenario.checked().ok()?;
             let session = Session::try_new(checked).ok()?;
             (session, Moment::Time(scenario.opens_at_us.unwrap_or(0)))
         }
         Run::Link(text) => {
-            let (recording, _) = link::try_decode(text).ok()?;
-            let session = Session::try_open(recording).ok()?;
+            let (recording, _) = link::decode(text).ok()?;
+            let session = Session::open(recording).ok()?;
             let events = session.world().events();
             (session, Moment::Event(events))
         }

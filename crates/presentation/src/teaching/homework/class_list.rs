@@ -15,7 +15,7 @@ impl ClassList {
     /// Parses a class list. `id_column` is the heading or the number of the ID column. If it is `None`, the column is
     /// guessed.
     pub fn read(bytes: &[u8], id_column: Option<&str>) -> Result<ClassList, InputError> {
-        let table = Table::try_read_class_list(bytes).map_err(|error| InputError::Unreadable(error.to_string()))?;
+        let table = Table::read_class_list(bytes).map_err(|error| InputError::Unreadable(error.to_string()))?;
         let mut list = ClassList { table };
         // The first column of a Moodle worksheet has labels such as "Participant 4710", which students never see.
         // Prefer a column of numbers, logins or e-mail addresses.
@@ -60,7 +60,7 @@ impl ClassList {
     /// Returns each student once, in the order of the file.
     pub fn students(&self) -> Vec<Student> {
         let rows = self.table.rows.iter().filter(|row| !is_corrupted(&row.id));
-        let students = rows.filter_map(|row| Student::try_new(id_within(&row.id).unwrap_or(&row.id)).ok());
+        let students = rows.filter_map(|row| Student::new(id_within(&row.id).unwrap_or(&row.id)).ok());
         let by_key: IndexMap<_, _> = students.map(|student| (student.key().to_owned(), student)).collect();
         by_key.into_values().collect()
     }

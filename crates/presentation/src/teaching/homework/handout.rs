@@ -43,14 +43,13 @@ struct ChallengeEntry {
 
 impl Handout {
     /// Starts building a handout. Fails if a reference solution does not solve its challenge.
-    pub fn try_begin(source: &Source) -> Result<Handout, HandoutError> {
+    pub fn begin(source: &Source) -> Result<Handout, HandoutError> {
         let mut entries = Vec::new();
         for assignment in &source.assignments {
             let Assignment::Challenge(challenge) = assignment else { continue };
             if !challenge.handout && matches!(challenge.solution, Solution::Steps(_)) {
-                let solved = challenge
-                    .try_solved()
-                    .map_err(|cause| HandoutError::Solution { id: challenge.id.clone(), cause })?;
+                let solved =
+                    challenge.solved().map_err(|cause| HandoutError::Solution { id: challenge.id.clone(), cause })?;
                 if let Some(reason) = grade(challenge, &solved).reasons.first() {
                     return Err(HandoutError::Unsolved { id: challenge.id.clone(), reason: reason.sentence.clone() });
                 }

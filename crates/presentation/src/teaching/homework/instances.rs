@@ -171,13 +171,13 @@ pub fn instance(challenge: &Challenge, student: &Student, seed: u64) -> Challeng
 
 /// Returns the student whose [`instance`] has this scenario.
 pub fn student_of(scenario: &Scenario) -> Option<Student> {
-    Student::try_new(scenario.title.strip_prefix(TITLE_PREFIX)?).ok()
+    Student::new(scenario.title.strip_prefix(TITLE_PREFIX)?).ok()
 }
 
 /// Returns whether the grader accepts the run with these steps.
 fn is_solved_by(challenge: &Challenge, steps: &[Step]) -> bool {
     Session::try_new(challenge.scenario.clone()).is_ok_and(|mut session| {
-        solution::try_play(&mut session, steps).is_ok()
+        solution::play(&mut session, steps).is_ok()
             && session.run_until(challenge.goal.clone())
             && grade(challenge, &session.recording()).met
     })
@@ -192,7 +192,7 @@ fn is_solved_by_waiting(challenge: &Challenge) -> bool {
 
 /// Returns the state of each node at the point where the student takes over.
 fn initial_states(challenge: &Challenge) -> Option<Vec<NodeState>> {
-    let session = challenge.try_open().ok()?;
+    let session = challenge.open().ok()?;
     let world = session.world();
     let state = |node| NodeState { is_leader: world.leadership(node).is_some(), is_up: world.up().contains(node) };
     Some(NodeId::all(challenge.scenario.nodes.into()).map(state).collect())

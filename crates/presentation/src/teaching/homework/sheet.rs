@@ -28,16 +28,16 @@ impl Sheet {
     }
 
     /// Decodes a sheet. Returns `None` if the link is damaged or holds no sheet, and an error if its set is invalid.
-    pub fn try_from_link(link: &Found) -> Option<Result<Sheet, DocumentError>> {
+    pub fn from_link(link: &Found) -> Option<Result<Sheet, DocumentError>> {
         let json = link::unpack(link)?;
-        let set = PracticeSet::try_read(json.get("practice")?);
+        let set = PracticeSet::read(json.get("practice")?);
         Some(set.map(|set| Sheet::from_payload(set, &json)))
     }
 
     /// Builds a sheet for `set` from the other fields of a link's JSON payload.
     fn from_payload(mut set: PracticeSet, json: &Value) -> Sheet {
         set.student_id = json["student_id"].as_str().map(str::to_owned);
-        let student = json["student"].as_str().and_then(|id| Student::try_new(id).ok());
+        let student = json["student"].as_str().and_then(|id| Student::new(id).ok());
         let mut sheet = Sheet::new(Rc::new(set), student);
         for (index, answer) in sheet.answers.iter_mut().enumerate() {
             *answer = json["answers"][index].as_u64();

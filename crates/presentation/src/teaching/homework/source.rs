@@ -4,7 +4,7 @@
 //! that lists several of these.
 
 use super::{Sheet, SourceError};
-use crate::teaching::collection::{Find, Name, Part, Shipped, names, try_gather};
+use crate::teaching::collection::{Find, Name, Part, Shipped, gather, names};
 use consensus_engine::input::{self, InputError};
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Document};
@@ -56,9 +56,9 @@ pub struct Source {
 
 impl Source {
     /// Parses a file, and calls `load` for the paths in [`Source::named_files`].
-    pub fn try_read(text: &str, load: Load<'_>) -> Result<Source, SourceError> {
+    pub fn read(text: &str, load: Load<'_>) -> Result<Source, SourceError> {
         let named = Source::named_files(text);
-        Source::try_find(text, &|place| {
+        Source::find(text, &|place| {
             if place.shipped || !named.contains(&place.path) {
                 return Ok(None);
             }
@@ -67,34 +67,34 @@ impl Source {
     }
 
     /// Parses a file, and calls `find` to look for each referenced file in all its possible locations.
-    pub fn try_find(text: &str, find: Find<'_>) -> Result<Source, SourceError> {
-        input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
-        let mut json = json::try_parse(text.as_bytes())?;
+    pub fn find(text: &str, find: Find<'_>) -> Result<Source, SourceError> {
+        input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
+        let mut json = json::parse(text.as_bytes())?;
         if PracticeSet::resembles(&json) {
-            let assignments = vec![Assignment::Practice(Rc::new(PracticeSet::try_read(&json)?))];
+            let assignments = vec![Assignment::Practice(Rc::new(PracticeSet::read(&json)?))];
             return Ok(Source { json, assignments });
         }
         let mut assignments = Vec::new();
-        match Document::try_from_json(text)? {
+        match Document::from_json(text)? {
             Document::Challenge(challenge) => assignments.push(Assignment::Challenge(challenge.into())),
             Document::Lesson(_) => {}
             Document::Progress(_) => return Err(SourceError::IsProgress),
             Document::Collection(_) => {
-                try_gather(&mut json, Shipped::Replace, find)?;
+                gather(&mut json, Shipped::Replace, find)?;
                 for item in challenges(&mut json) {
-                    assignments.push(Assignment::Challenge(Rc::new(Challenge::try_from_json(&item.to_string())?)));
+                    assignments.push(Assignment::Challenge(Rc::new(Challenge::from_json(&item.to_string())?)));
                 }
                 for item in Part::Practice.items(&json) {
-                    assignments.push(Assignment::Practice(Rc::new(PracticeSet::try_read(item)?)));
+                    assignments.push(Assignment::Practice(Rc::new(PracticeSet::read(item)?)));
                 }
             }
         }
         Ok(Source { json, assignments })
     }
 
-    /// Returns the paths that [`Source::try_read`] will load.
+    /// Returns the paths that [`Source::read`] will load.
     pub fn named_files(text: &str) -> Vec<String> {
-        let names = names(&json::try_parse(text.as_bytes()).unwrap_or_default());
+        let names = names(&json::parse(text.as_bytes()).unwrap_or_default());
         let last_local_place = |name: &Name| name.places().into_iter().rfind(|place| !place.shipped);
         names.iter().filter_map(last_local_place).map(|place| place.path).collect()
     }

@@ -15,7 +15,7 @@ pub struct Student {
 
 impl Student {
     /// Parses an ID and collapses its whitespace. Fails if it is too long or has no letter or digit.
-    pub fn try_new(typed: &str) -> Result<Student, StudentIdError> {
+    pub fn new(typed: &str) -> Result<Student, StudentIdError> {
         let parts = typed.split(|character: char| character.is_whitespace() || character.is_control());
         let id = parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ");
         let key = id_key(&id);

@@ -16,9 +16,6 @@ use consensus_engine::session::Session;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-// Aliases kept for compatibility with earlier releases.
-pub use self::{Activity as Course, LessonProgress as Progress};
-
 /// What a learner is working on.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Activity {
@@ -299,7 +296,7 @@ impl LessonProgress {
     #[doc(hidden)]
     pub fn will_be_right(&self) -> bool {
         let Some(question) = self.question() else { return false };
-        let Ok(Some(mut session)) = self.lesson.try_open(self.step) else { return false };
+        let Ok(Some(mut session)) = self.lesson.open(self.step) else { return false };
         session.run_until(question.until.clone());
         self.judged(&session).and_then(|judged| judged.feedback).is_some_and(|feedback| feedback.right)
     }

@@ -64,15 +64,13 @@ impl Activity {
 
     /// Returns the run of the author's solution, rewound to before its first step, or `None` for an impossible
     /// challenge.
-    pub fn try_solution(&self) -> Result<Option<Session>, SolutionError> {
+    pub fn solution(&self) -> Result<Option<Session>, SolutionError> {
         let (mut solved, initial) = match self {
             Activity::Lesson(progress) => {
-                (progress.lesson.try_solved(progress.step)?, progress.lesson.try_open(progress.step)?)
+                (progress.lesson.solved(progress.step)?, progress.lesson.open(progress.step)?)
             }
             Activity::Challenge(attempt) => match attempt.challenge.solution {
-                Solution::Steps(_) => {
-                    (Session::try_open(attempt.challenge.try_solved()?)?, Some(attempt.challenge.try_open()?))
-                }
+                Solution::Steps(_) => (Session::open(attempt.challenge.solved()?)?, Some(attempt.challenge.open()?)),
                 Solution::Impossible { .. } => return Ok(None),
             },
         };
@@ -83,7 +81,7 @@ impl Activity {
     }
 }
 
-/// Returns the steps of a solution that [`Activity::try_solution`] has returned.
+/// Returns the steps of a solution that [`Activity::solution`] has returned.
 pub fn moves(session: &Session) -> Vec<Move> {
     let head = session.head();
     let scenario = session.scenario();

@@ -23,7 +23,7 @@ const MIN_PARTICIPANT_PREFIX_CHARS: usize = 8;
 /// Parses a table. For each of [`Role::ALL`], `chosen` lists the headings or numbers of the columns that the user has
 /// selected. An empty list keeps the guess.
 pub fn read(bytes: &[u8], chosen: &[Vec<String>]) -> Result<Table, InputError> {
-    let mut table = Table::try_read(bytes).map_err(|error| InputError::Unreadable(error.to_string()))?;
+    let mut table = Table::read(bytes).map_err(|error| InputError::Unreadable(error.to_string()))?;
     shorten_names(&mut table);
     for (role, names) in Role::ALL.iter().zip(chosen).filter(|(_, names)| !names.is_empty()) {
         let columns = names.iter().map(|name| table.column(name)).collect::<Result<Vec<_>, _>>()?;
@@ -151,10 +151,10 @@ fn rows_per_student(table: &Table, column: usize, students: &[Student]) -> Vec<V
 }
 
 fn student_in_link(link: &Found) -> Option<Student> {
-    match Sheet::try_from_link(link) {
+    match Sheet::from_link(link) {
         Some(sheet) => sheet.ok()?.student,
         None => {
-            let (recording, _) = link::try_decode(&link.run).ok()?;
+            let (recording, _) = link::decode(&link.run).ok()?;
             student_of(&recording.scenario)
         }
     }

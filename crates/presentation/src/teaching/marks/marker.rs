@@ -43,7 +43,7 @@ impl Marker {
         };
 
         // A link that carries another person's ID does not count, even if it is correct.
-        let author = mark.student.as_deref().and_then(|id| Student::try_new(id).ok());
+        let author = mark.student.as_deref().and_then(|id| Student::new(id).ok());
         let Some(other) = author.filter(|student| !is_submitter(student)) else { return (mark, belongs) };
         let is_correct = mark.status == Status::Met;
         reject(&mut mark, words::other_id(other.id(), is_correct));
@@ -58,8 +58,8 @@ impl Marker {
 
     /// Marks a link against a challenge. Also returns whether the link was made for that challenge.
     fn mark_run(&self, challenge: &Challenge, link: &Found, judge_claim: JudgeClaim<'_>) -> (Mark, bool) {
-        let Ok((recording, _)) = link::try_decode(&link.run) else {
-            return match Sheet::try_from_link(link) {
+        let Ok((recording, _)) = link::decode(&link.run) else {
+            return match Sheet::from_link(link) {
                 Some(_) => (foreign_mark(words::NO_RUN.to_owned()), false),
                 None => class::mark_link(challenge, link, judge_claim),
             };
@@ -100,11 +100,11 @@ impl Marker {
 
 /// Marks a link against a practice set. Also returns whether a student made the link for that set.
 fn mark_sheet(set: &PracticeSet, link: &Found) -> (Mark, bool) {
-    let sheet = match Sheet::try_from_link(link) {
+    let sheet = match Sheet::from_link(link) {
         Some(Ok(sheet)) => sheet,
         Some(Err(error)) => return (Mark::ungraded(Status::Unreadable, error.to_string()), false),
         None => {
-            let mark = match link::try_decode(&link.run) {
+            let mark = match link::decode(&link.run) {
                 Ok(_) => foreign_mark(words::NO_SHEET.to_owned()),
                 Err(error) => Mark::ungraded(Status::Unreadable, error.to_string()),
             };

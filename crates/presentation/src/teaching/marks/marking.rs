@@ -69,7 +69,7 @@ impl Marking {
     /// Adds a flag or a note to the current row's mark if the ID in its link is not in the table's ID column.
     fn annotate_id_mismatch(&self, mark: &mut Mark) {
         let current_row = self.current_row();
-        let student = mark.student.as_deref().and_then(|id| Student::try_new(id).ok());
+        let student = mark.student.as_deref().and_then(|id| Student::new(id).ok());
         let is_unknown = student.as_ref().is_some_and(|student| self.roster.rows_of(student).is_empty());
         let has_unmatched_score = is_unknown && mark.other_score.is_some_and(|score| score.right > 0);
         if mark.status == Status::OtherId || has_unmatched_score {
@@ -88,7 +88,7 @@ impl Marking {
         if mark.status != Status::OtherId {
             return;
         }
-        let Some(Ok(student)) = mark.student.as_deref().map(Student::try_new) else { return };
+        let Some(Ok(student)) = mark.student.as_deref().map(Student::new) else { return };
         let index = self.current_row();
         // A student who entered their own name has not copied, even if that name is also a classmate's ID.
         if is_in_name(student.id(), &rows[index].name, self.roster.id(index)) {
@@ -152,7 +152,7 @@ fn members<'a>(groups: &'a Groups, key: &str) -> impl Iterator<Item = usize> + u
 /// Re-encodes a link's run without its texts and its cursor, so that copies of one run compare equal. Returns `None`
 /// for a claim, because all correct claims are identical.
 fn normalized_run(link: &str) -> Option<String> {
-    let (mut recording, _) = link::try_decode(link).ok()?;
+    let (mut recording, _) = link::decode(link).ok()?;
     if class::claims(link) {
         return None;
     }

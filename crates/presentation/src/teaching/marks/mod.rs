@@ -107,7 +107,7 @@ impl Class {
     pub fn of(table: Table, offered: &[Assignment]) -> Class {
         let mut class = Class::new(table, offered.iter().filter_map(Assignment::challenge).cloned());
         let links: Vec<_> = class.table.rows.iter().flat_map(|row| row.links()).take(SAMPLE_LINKS).collect();
-        let sheets: Vec<Sheet> = links.iter().filter_map(|link| Sheet::try_from_link(link)?.ok()).collect();
+        let sheets: Vec<Sheet> = links.iter().filter_map(|link| Sheet::from_link(link)?.ok()).collect();
         let votes = |sheet: &&Sheet| sheets.iter().filter(|other| other.set == sheet.set).count();
         let Some(most_common) = sheets.iter().rev().max_by_key(votes) else { return class };
 
@@ -175,7 +175,7 @@ impl Class {
             (Some(known), _) => words::other_version(&known.title),
             (None, Some(title)) => words::missing_task(&format!("“{title}”")),
             (None, None) => {
-                let (recording, _) = link::try_decode(&link.run).ok()?;
+                let (recording, _) = link::decode(&link.run).ok()?;
                 words::missing_task(&words::untitled_challenge(&recording.scenario))
             }
         })

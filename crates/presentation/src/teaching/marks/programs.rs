@@ -29,7 +29,7 @@ impl ProgramMark {
         let Submission { name, codes, error, .. } = submission;
         let mut verdicts = Vec::new();
         for code in codes {
-            let trial = Trial::try_new(code, TrialOptions { exercise: Some(exercise), ..TrialOptions::default() });
+            let trial = Trial::new(code, TrialOptions { exercise: Some(exercise), ..TrialOptions::default() });
             let mut trial = trial.map_err(|error| InputError::Refused(format!("{name}: {error}")))?;
             verdicts.extend(trial.advance(u64::MAX).cloned());
         }

@@ -12,14 +12,14 @@ use consensus_engine::InputError;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::Claim;
 use consensus_engine::learning::class::{CLAIM, Mark, Role, Row, Table};
-use consensus_engine::learning::grade::{Grade, grade, try_grade_claim};
+use consensus_engine::learning::grade::{Grade, grade, grade_claim};
 use consensus_engine::learning::{Challenge, ClaimError, SolutionError};
 use consensus_engine::scenario::{Recording, link};
 use serde_json::{Value, json};
 
 /// Selects an assignment from `source`: the one with this `id`, the only one, or the one that most links in `table`
 /// answer.
-pub fn try_choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Result<Assignment, AssignmentError> {
+pub fn choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Result<Assignment, AssignmentError> {
     let assignments = &source.assignments;
     let chosen = match (id, &assignments[..], table) {
         (_, [], _) => return Err(AssignmentError::NoAssignments),
@@ -39,9 +39,9 @@ pub fn try_choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> R
     })
 }
 
-/// Selects the assignment as [`try_choose`] does, and then determines the table's answer and ID columns for it.
+/// Selects the assignment as [`choose`] does, and then determines the table's answer and ID columns for it.
 pub fn settle(source: &Source, id: Option<&str>, table: &mut Table) -> Result<Assignment, InputError> {
-    let assignment = try_choose(source, id, Some(table)).map_err(|error| InputError::Refused(error.to_string()))?;
+    let assignment = choose(source, id, Some(table)).map_err(|error| InputError::Refused(error.to_string()))?;
     columns::settle(table, &assignment);
     if source.assignments.len() > 1 {
         table.notices.push(format!("the challenge {} is marked", assignment.id()));
@@ -67,9 +67,9 @@ pub fn solution(assignment: &Assignment, student: Option<Student>) -> Result<Str
     let solved = match Instances::of(challenge) {
         Some(instances) if !challenge.handout => {
             let student = student?;
-            instance(challenge, &student, instances.seed_of(&student)).try_solved()
+            instance(challenge, &student, instances.seed_of(&student)).solved()
         }
-        _ => challenge.try_solved(),
+        _ => challenge.solved(),
     };
     let solved = solved.map_err(|error| InputError::Refused(error.to_string()))?;
     link::try_encode(&solved).map_err(|error| InputError::Refused(error.to_string()))
@@ -77,7 +77,7 @@ pub fn solution(assignment: &Assignment, student: Option<Student>) -> Result<Str
 
 /// Grades one submission: a text with a link, a scenario file, or the word [`CLAIM`]. If `student` is `None`, accepts
 /// whichever ID the link carries.
-pub fn try_grade_one(
+pub fn grade_one(
     assignment: &Assignment,
     text: &str,
     student: Option<&Student>,
@@ -87,7 +87,7 @@ pub fn try_grade_one(
     let mut search_summary = None;
     let mark = match assignment {
         Assignment::Challenge(challenge) if submitted_link.is_none() && !text.trim().eq_ignore_ascii_case(CLAIM) => {
-            let (recording, _) = Recording::try_from_file(text.as_bytes())?;
+            let (recording, _) = Recording::from_file(text.as_bytes())?;
             Mark::graded(Ok(grade(challenge, &recording)))
         }
         _ => {
@@ -163,8 +163,8 @@ fn examine_claim(
     threads: usize,
     search_summary: &mut Option<String>,
 ) -> Result<Grade, ClaimError> {
-    let Some(claim) = Claim::try_of(challenge)? else { return try_grade_claim(challenge, threads) };
-    let verdict = claim.try_examine(&challenge.scenario, threads)?;
+    let Some(claim) = Claim::of(challenge)? else { return grade_claim(challenge, threads) };
+    let verdict = claim.examine(&challenge.scenario, threads)?;
     *search_summary = verdict.met.then(|| verdict.sentence.clone());
     Ok(verdict.into())
 }
@@ -182,19 +182,4 @@ fn grade_json(mark: &Mark) -> Value {
         object["score"] = json!({"right": score.right, "of": score.of});
     }
     object
-}
-
-/// Like [`try_choose`], but returns the error as text.
-pub fn choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Result<Assignment, String> {
-    try_choose(source, id, table).map_err(|error| error.to_string())
-}
-
-/// Like [`try_grade_one`], but returns the error as text.
-pub fn grade_one(
-    assignment: &Assignment,
-    text: &str,
-    student: Option<&Student>,
-    threads: usize,
-) -> Result<Value, String> {
-    try_grade_one(assignment, text, student, threads).map_err(|error| error.to_string())
 }

@@ -204,7 +204,7 @@ fn has_several_tasks(table: &Table) -> bool {
     for link in table.rows.iter().flat_map(Row::links).filter(|link| link.intact).take(SAMPLE_LINKS) {
         ids.extend(named_challenge(link));
         titles.extend(challenge_title(link));
-        sets.extend(Sheet::try_from_link(link).and_then(Result::ok).map(|sheet| sheet.set.id.clone()));
+        sets.extend(Sheet::from_link(link).and_then(Result::ok).map(|sheet| sheet.set.id.clone()));
     }
     let has_both_kinds = !sets.is_empty() && ids.len() + titles.len() > 0;
     has_both_kinds || [ids, titles, sets].iter().any(|names| names.iter().any(|name| *name != names[0]))

@@ -136,7 +136,7 @@ impl Entry {
             // Scenarios and exercises have no editor, and were validated when their files were opened.
             Part::Scenario | Part::Exercise => Ok(()),
             Part::Practice if SetFile::read(&self.item).questions.is_empty() => Err(EntryError::NoQuestions),
-            _ => self.part.try_check(&self.item).map_err(|cause| EntryError::Unfinished { cause }),
+            _ => self.part.check(&self.item).map_err(|cause| EntryError::Unfinished { cause }),
         }
     }
 }

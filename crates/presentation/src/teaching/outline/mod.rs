@@ -13,7 +13,7 @@ pub mod words;
 pub use entry::{Entry, Offer};
 pub use error::{CourseError, EntryError, StudentsCopyError, StudentsCopyProblem};
 pub use practice_set::{count_questions, new_set, set_count};
-pub use reopening::{course_of, find_existing_draft, on_desk, reopen, try_course_of, try_reopen};
+pub use reopening::{course_of, find_existing_draft, reopen};
 pub use students::StudentsCopy;
 
 use super::authoring::internal::{Fields, Header};
@@ -148,8 +148,8 @@ impl Outline {
     }
 
     /// Adds the item in a file, or all its items if the file is a course. Fails if it is invalid.
-    pub fn try_add_file(&mut self, text: &str) -> Result<(), CourseError> {
-        let added = Outline::read(&Draft::new(Kind::Course, try_course_of(text)?));
+    pub fn add_file(&mut self, text: &str) -> Result<(), CourseError> {
+        let added = Outline::read(&Draft::new(Kind::Course, course_of(text)?));
         for entry in added.entries() {
             self.add(entry.clone());
         }
@@ -219,7 +219,7 @@ impl Outline {
 
     /// Validates the course and returns the lecturer's copy: `draft` with this outline, without its empty groups.
     /// The error describes the first problem.
-    pub fn try_finish(&self, draft: &Draft, offers: &[Offer]) -> Result<Draft, CourseError> {
+    pub fn finish(&self, draft: &Draft, offers: &[Offer]) -> Result<Draft, CourseError> {
         for entry in self.entries() {
             if let Err(cause) = self.check_entry(entry, offers) {
                 return Err(CourseError::Entry { title: entry.title(offers), cause: Box::new(cause) });
@@ -239,7 +239,7 @@ impl Outline {
         let mut finished = draft.clone();
         Outline { groups }.write(&mut finished);
         // Serialising the draft validates it.
-        finished.try_text()?;
+        finished.text()?;
         Ok(finished)
     }
 }

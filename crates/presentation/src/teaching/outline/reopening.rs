@@ -13,16 +13,16 @@ use consensus_engine::scenario::{json, link};
 use serde_json::Value;
 
 /// Parses a course file, or wraps a file with a single item in a new course. Fails if it is invalid.
-pub fn try_course_of(text: &str) -> Result<Value, CourseError> {
+pub fn course_of(text: &str) -> Result<Value, CourseError> {
     if link::in_file(text) {
         return single_item_course(Part::Scenario, text.trim().into());
     }
-    let file = json::try_parse(text.as_bytes())?;
+    let file = json::parse(text.as_bytes())?;
     let list_count = Part::ALL.into_iter().filter(|part| file.get(part.field()).is_some()).count();
     match Part::of(&file) {
         // A slide deck and a course both have a `scenarios` list, but only a course has other lists too.
         Some(part) if part != Part::Deck || list_count == 1 => {
-            part.try_check(&file)?;
+            part.check(&file)?;
             single_item_course(part, file)
         }
         _ if list_count == 0 => Err(CourseError::UnknownKind),
@@ -33,9 +33,9 @@ pub fn try_course_of(text: &str) -> Result<Value, CourseError> {
 /// Returns `file`, the parsed `text`, if it is a valid course. The engine's parser does not validate programming
 /// exercises, so they are checked separately.
 fn validate_course(text: &str, file: Value) -> Result<Value, CourseError> {
-    Collection::try_from_json(text)?;
+    Collection::from_json(text)?;
     for exercise in Part::Exercise.items(&file).into_iter().filter(|item| item.is_object()) {
-        Part::Exercise.try_check(exercise)?;
+        Part::Exercise.check(exercise)?;
     }
     Ok(file)
 }
@@ -51,7 +51,7 @@ fn single_item_course(part: Part, item: Value) -> Result<Value, CourseError> {
     outline.add(Entry::new(part, item));
     outline.write(&mut draft);
     // Serialising the draft validates it.
-    draft.try_text()?;
+    draft.text()?;
     Ok(draft.file)
 }
 
@@ -59,11 +59,11 @@ fn single_item_course(part: Part, item: Value) -> Result<Value, CourseError> {
 ///
 /// Entries are linked again to the `drafts` that they came from, and a handout regains its solution if a draft has it.
 /// If the course itself is among the drafts, the result has the file that [`find_existing_draft`] returns.
-pub fn try_reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, CourseError> {
-    let mut file = match json::try_parse(text.as_bytes()) {
+pub fn reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, CourseError> {
+    let mut file = match json::parse(text.as_bytes()) {
         // A course with only scenarios looks like a slide deck. Treat it as a course here.
         Ok(file) if Part::of(&file) == Some(Part::Deck) => validate_course(text, file)?,
-        _ => try_course_of(text)?,
+        _ => course_of(text)?,
     };
     // The students' copy of a practice set differs from the lecturer's only in this label.
     for set in Part::Practice.items_mut(&mut file).into_iter().filter_map(Value::as_object_mut) {
@@ -155,19 +155,4 @@ fn is_origin(candidate: &Entry, saved: &Entry) -> bool {
     let has_same = |field: &str| candidate.item[field] == saved.item[field];
     // A challenge from another year may have the same id, so the goal or the title must match too.
     has_solution && has_same("id") && (has_same("goal") || has_same("title"))
-}
-
-/// An earlier name of [`find_existing_draft`].
-pub fn on_desk(opened: &Draft, drafts: Drafts<'_>) -> Option<(u32, Draft)> {
-    find_existing_draft(opened, drafts)
-}
-
-/// Like [`try_course_of`], but returns the error as text.
-pub fn course_of(text: &str) -> Result<Value, String> {
-    try_course_of(text).map_err(|error| error.to_string())
-}
-
-/// Like [`try_reopen`], but returns the error as text.
-pub fn reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, String> {
-    try_reopen(text, drafts).map_err(|error| error.to_string())
 }

@@ -25,15 +25,15 @@ pub struct StudentsCopy {
 impl StudentsCopy {
     /// Starts the copy, after checking the lessons and solutions in `file` by playing them. The error names the first
     /// item that fails.
-    pub fn try_begin(file: &Value) -> Result<StudentsCopy, StudentsCopyError> {
+    pub fn begin(file: &Value) -> Result<StudentsCopy, StudentsCopyError> {
         for item in embedded_items(file, Part::Lesson) {
-            let lesson = Lesson::try_from_json(&item.to_string()).map_err(|error| with_title(item, error))?;
-            lesson.try_check().map_err(|error| with_title(item, error))?;
+            let lesson = Lesson::from_json(&item.to_string()).map_err(|error| with_title(item, error))?;
+            lesson.check().map_err(|error| with_title(item, error))?;
         }
         let mut handouts = Vec::new();
         for item in embedded_items(file, Part::Challenge) {
-            let source = Source::try_find(&item.to_string(), &|_| Ok(None)).map_err(|error| with_title(item, error))?;
-            handouts.push(Handout::try_begin(&source).map_err(|error| with_title(item, error))?);
+            let source = Source::find(&item.to_string(), &|_| Ok(None)).map_err(|error| with_title(item, error))?;
+            handouts.push(Handout::begin(&source).map_err(|error| with_title(item, error))?);
         }
         Ok(StudentsCopy { file: file.clone(), handouts })
     }
@@ -68,7 +68,7 @@ impl StudentsCopy {
 
     /// Returns the copy as JSON, with or without `hints`. Fails if the result is not a valid course.
     /// Before the first [`StudentsCopy::advance`], all students get the same run.
-    pub fn try_text(&self, hints: bool) -> Result<String, DocumentError> {
+    pub fn text(&self, hints: bool) -> Result<String, DocumentError> {
         let mut file = self.file.clone();
         homework::label_practice_sets(&mut file);
         match (Part::of(&self.file), self.handouts.first()) {
@@ -78,10 +78,10 @@ impl StudentsCopy {
         }
         let challenges = Part::Challenge.items_mut(&mut file).into_iter().filter(|item| item.is_object());
         for (item, handout) in challenges.zip(&self.handouts) {
-            *item = json::try_parse(handout.text(hints).as_bytes())?;
+            *item = json::parse(handout.text(hints).as_bytes())?;
         }
         let text = file.to_string();
-        Collection::try_from_json(&text)?;
+        Collection::from_json(&text)?;
         Ok(text)
     }
 

@@ -184,7 +184,7 @@ pub fn run(run: &Run) -> (String, String) {
     }
     let scenario = match run {
         Run::Scenario(scenario) => Some((**scenario).clone()),
-        Run::Link(text) => link::try_decode(text).ok().map(|(recording, _)| recording.scenario),
+        Run::Link(text) => link::decode(text).ok().map(|(recording, _)| recording.scenario),
     };
     let Some(scenario) = scenario else { return (UNTITLED.to_owned(), String::new()) };
     let setup = format!("{} on {}", scenario.protocol.title, count(scenario.nodes.into(), "node", "nodes"));

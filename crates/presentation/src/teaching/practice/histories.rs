@@ -202,7 +202,7 @@ fn linearizability_question(random: &mut Random, want_linearizable: bool) -> Opt
     let mut session = run::session(random, "reliable", NODES as u8, fields);
     session.advance(RUN_US);
     let world = session.world();
-    let history = linearizable::try_parse(&report::history(world)).ok()?;
+    let history = linearizable::parse(&report::history(world)).ok()?;
     let verdict = linearizable::check(&history);
     let is_linearizable = verdict.linearizable?;
     let operations: Vec<&ClientOperation> = world.clients().history().iter().collect();

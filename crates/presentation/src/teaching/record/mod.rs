@@ -131,11 +131,6 @@ impl Record {
         Some(pages(lesson).saturating_sub(1).min(*page))
     }
 
-    /// An earlier name of [`Self::last_opened_page`].
-    pub fn stop(&self, lesson: &Lesson) -> Option<usize> {
-        self.last_opened_page(lesson)
-    }
-
     /// Returns the most recently opened unfinished lesson among `lessons`, and the page at which to resume it.
     pub fn resume<'a>(&self, lessons: impl IntoIterator<Item = &'a Rc<Lesson>>) -> Option<(&'a Rc<Lesson>, usize)> {
         let recency = |lesson: &Lesson| self.last_opened_pages.iter().position(|(id, _)| *id == lesson.id);

@@ -24,9 +24,4 @@ impl Clients {
         *latest = command.serial.max(*latest);
         is_new
     }
-
-    /// Records the request, and returns whether it is new. This is the released name of `insert`.
-    pub fn is_new(&mut self, command: &Command) -> bool {
-        self.insert(command)
-    }
 }

@@ -78,6 +78,6 @@ impl Replay {
             }
         }
         scenario.script.compact_sort_by_key(|step| step.at_us);
-        Some(Replay { scenario: Arc::new(scenario.try_checked().ok()?), settings: changed })
+        Some(Replay { scenario: Arc::new(scenario.checked().ok()?), settings: changed })
     }
 }

@@ -66,7 +66,7 @@ impl Rerun {
     /// Starts a run whose faults follow `roles`.
     pub fn new(scenario: Arc<Scenario>, roles: &FaultRoles) -> Option<Rerun> {
         let options = Options { trace: false, properties: false };
-        let mut world = World::try_new(scenario, Arc::default(), options).ok()?;
+        let mut world = World::new(scenario, Arc::default(), options).ok()?;
         world.follow_roles(roles);
         Some(Rerun { world })
     }

@@ -122,7 +122,7 @@ pub enum EntryError {
     KeyMismatch { invoked: Location },
     #[error("completes with a different value than was invoked in {invoked}")]
     ValueMismatch { invoked: Location },
-    /// The callback of [`try_entries`](super::try_entries) failed with this message.
+    /// The callback of [`entries`](super::entries) failed with this message.
     #[error("{message}")]
     Callback { message: String },
 }

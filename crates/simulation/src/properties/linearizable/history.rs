@@ -151,8 +151,8 @@ pub(super) struct Operation {
     pub end: End,
 }
 
-/// A history: operations in the order in which they were invoked. [`try_parse`](super::try_parse) reads one, and
-/// [`History::try_push`] adds a line.
+/// A history: operations in the order in which they were invoked. [`parse`](super::parse) reads one, and
+/// [`History::push`] adds a line.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     pub(super) operations: Vec<Operation>,
@@ -230,7 +230,7 @@ impl History {
     }
 
     /// Adds the next line. An error is one sentence that names the line, and leaves the history unchanged.
-    pub fn try_push(&mut self, entry: Entry) -> Result<(), HistoryError> {
+    pub fn push(&mut self, entry: Entry) -> Result<(), HistoryError> {
         let line = self.lines.last().map_or(1, |last| last + 1);
         self.push_at(line, entry).map_err(|error| error.at_line(line as usize))?;
         // The new entry has no timestamp, so only the order of the entries can count.

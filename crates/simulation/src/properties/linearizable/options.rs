@@ -5,7 +5,7 @@ use crate::input::InputError;
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 
-/// How [`try_parse_with`](super::try_parse_with) reads a file.
+/// How [`parse_with`](super::parse_with) reads a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Options {

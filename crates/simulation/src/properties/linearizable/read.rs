@@ -22,7 +22,6 @@ use super::order::{self, EntryOrigin, Timestamps};
 use super::process::Process;
 use super::quote::{MAX_QUOTED_CHARS, quoted};
 use super::time::Time;
-use crate::input::InputError;
 use decoder::{EntryDecoder, FileFeatures};
 use indexmap::IndexMap;
 use other_fields::OtherFields;
@@ -52,12 +51,12 @@ impl Notation {
 
 /// Reads a history file in any [`Notation`]. The error is one sentence that names the line. A file without operations
 /// is an error too.
-pub fn try_parse(text: &str) -> Result<History, HistoryError> {
-    try_parse_with(text, &Options::default())
+pub fn parse(text: &str) -> Result<History, HistoryError> {
+    parse_with(text, &Options::default())
 }
 
-/// Reads a history file as [`try_parse`] does, with options.
-pub fn try_parse_with(text: &str, options: &Options) -> Result<History, HistoryError> {
+/// Reads a history file as [`parse`] does, with options.
+pub fn parse_with(text: &str, options: &Options) -> Result<History, HistoryError> {
     let mut history = History::with_notation(Notation::of(text));
     history.set_initial(options.initial.clone()).map_err(HistoryError::InitialValue)?;
     let mut timestamps = Timestamps::default();
@@ -97,7 +96,7 @@ pub fn try_parse_with(text: &str, options: &Options) -> Result<History, HistoryE
 
 /// Calls `each` with the line number and content of every client entry, in file order. Errors, including those from
 /// `each`, are prefixed with the line number.
-pub fn try_entries(text: &str, mut each: impl FnMut(u32, Entry) -> Result<(), String>) -> Result<(), HistoryError> {
+pub fn entries(text: &str, mut each: impl FnMut(u32, Entry) -> Result<(), String>) -> Result<(), HistoryError> {
     read(text, &mut |ParsedEntry { line, entry, .. }| {
         each(line, entry).map_err(|message| EntryError::Callback { message })
     })
@@ -281,19 +280,4 @@ fn parse_function(word: &str) -> Option<Function> {
         "append" => Function::Append,
         _ => return None,
     })
-}
-
-/// Like [`try_parse`], but returns the error as text.
-pub fn parse(text: &str) -> Result<History, String> {
-    try_parse(text).map_err(|error| error.to_string())
-}
-
-/// Like [`try_parse_with`], but returns the error as text.
-pub fn parse_with(text: &str, options: &Options) -> Result<History, InputError> {
-    try_parse_with(text, options).map_err(|error| InputError::Unreadable(error.to_string()))
-}
-
-/// Like [`try_entries`], but returns the error as text.
-pub fn entries(text: &str, each: impl FnMut(u32, Entry) -> Result<(), String>) -> Result<(), String> {
-    try_entries(text, each).map_err(|error| error.to_string())
 }

@@ -2,7 +2,7 @@
 
 use super::{Condition, List, Lists, NodeState, Quantity, STATUSES, Time, Which};
 use crate::properties::{Assumption, Name};
-use crate::scenario::fields::{FieldError, FieldProblem, Object, keyword_for, list, pick, try_array};
+use crate::scenario::fields::{FieldError, FieldProblem, Object, array, keyword_for, list, pick};
 use crate::scenario::json::Path;
 use crate::scenario::{bounds, node_name};
 use serde_json::{Map, Value, json};
@@ -72,7 +72,7 @@ impl Reader {
             let expected = format!("at most {} conditions inside each other and side by side", bounds::CONDITIONS);
             FieldError::expected(path, expected)
         })?;
-        let object = Object::try_raw(json, path)?;
+        let object = Object::raw(json, path)?;
         if let Some(condition) = read_quantity(&object, path)? {
             return Ok(condition);
         }
@@ -85,28 +85,28 @@ impl Reader {
             "any" => Condition::Any(self.conditions(json, path)?),
             "not" => Condition::Not(Box::new(self.condition(json, path)?)),
             "leader" => Condition::Leader {
-                node: object.try_required("leader", self.expected_node(), |json| self.node(json))?,
-                epoch: object.try_integer("epoch", "a number", 0, u64::MAX)?,
+                node: object.required("leader", self.expected_node(), |json| self.node(json))?,
+                epoch: object.integer("epoch", "a number", 0, u64::MAX)?,
             },
             "node" => self.node_condition(&object)?,
-            "lists" => Condition::Lists(object.try_required_word("lists", LIST_RELATIONS)?),
+            "lists" => Condition::Lists(object.required_word("lists", LIST_RELATIONS)?),
             "property" => read_property(&object)?,
-            "network" => Condition::Network { whole: object.try_required_word("network", NETWORK_STATES)? },
+            "network" => Condition::Network { whole: object.required_word("network", NETWORK_STATES)? },
             "stalled" => {
-                let cause = object.try_required("stalled", "a cause as in the report, or \"any\"", Value::as_str)?;
+                let cause = object.required("stalled", "a cause as in the report, or \"any\"", Value::as_str)?;
                 Condition::Stalled(if cause == "any" { None } else { Some(cause.to_owned()) })
             }
             "broken" => {
                 let mut names: Vec<_> =
                     Assumption::names().map(|(assumption, name)| (name, Some(assumption))).collect();
                 names.push(("any", None));
-                Condition::Broken(object.try_required_word("broken", &names)?)
+                Condition::Broken(object.required_word("broken", &names)?)
             }
-            "possible" => Condition::Possible(
-                object.try_required("possible", "a value", |json| json.as_str().map(str::to_owned))?,
-            ),
+            "possible" => {
+                Condition::Possible(object.required("possible", "a value", |json| json.as_str().map(str::to_owned))?)
+            }
             "at_ms" => {
-                let at_ms = object.try_integer("at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
+                let at_ms = object.integer("at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
                 Condition::at(at_ms * 1000)
             }
             operator => self.temporal_condition(operator, &object, json, path)?,
@@ -124,9 +124,9 @@ impl Reader {
         inner: &Value,
         path: &Path<'_>,
     ) -> Result<Condition, FieldError> {
-        let from_ms = object.try_integer("from_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
-        let to_ms = object.try_integer("to_ms", "a number of milliseconds", from_ms, bounds::AT_MS)?;
-        let for_ms = object.try_integer("for_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
+        let from_ms = object.integer("from_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
+        let to_ms = object.integer("to_ms", "a number of milliseconds", from_ms, bounds::AT_MS)?;
+        let for_ms = object.integer("for_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
         if let (Some(to_ms), Some(for_ms)) = (to_ms, for_ms) {
             let window_ms = to_ms - from_ms;
             if for_ms > window_ms {
@@ -144,21 +144,21 @@ impl Reader {
     }
 
     fn conditions(&mut self, json: &Value, path: &Path<'_>) -> Result<Vec<Condition>, FieldError> {
-        let items = try_array(json, path, "an array of conditions")?;
+        let items = array(json, path, "an array of conditions")?;
         (0..).zip(items).map(|(i, item)| self.condition(item, &Path::Index(path, i))).collect()
     }
 
     /// Reads a condition on either a node's state or one of its lists of commands.
     fn node_condition(&self, object: &Object<'_>) -> Result<Condition, FieldError> {
-        let node = object.try_required("node", self.expected_node(), |json| self.node(json))?;
+        let node = object.required("node", self.expected_node(), |json| self.node(json))?;
         let named_lists: Vec<_> = COMMAND_LISTS.iter().filter(|(name, _)| object.get(name).is_some()).collect();
-        match (object.try_word("is", STATES)?, &named_lists[..]) {
+        match (object.word("is", STATES)?, &named_lists[..]) {
             (Some(state), []) if object.get("position").is_none() => Ok(Condition::Node { node, state }),
             (None, [(name, list)]) => Ok(Condition::Has {
                 node,
                 list: *list,
-                value: object.try_required(name, "a value", |json| json.as_str().map(str::to_owned))?,
-                position: object.try_integer("position", "a position", 1, u64::MAX)?,
+                value: object.required(name, "a value", |json| json.as_str().map(str::to_owned))?,
+                position: object.integer("position", "a position", 1, u64::MAX)?,
             }),
             _ => Err(object.expected("node", "one more field: is, delivered, decided or logged")),
         }
@@ -181,7 +181,7 @@ fn identify_form(object: &Object<'_>, path: &Path<'_>) -> Result<&'static str, F
         if object.get(form).is_some() {
             let mut known = vec![form];
             known.extend_from_slice(other_fields);
-            object.try_check(form, &known)?;
+            object.check(form, &known)?;
             return Ok(form);
         }
     }
@@ -212,8 +212,8 @@ fn read_property(object: &Object<'_>) -> Result<Condition, FieldError> {
     let names: Vec<_> = Name::ALL.iter().map(|name| (name.text(), *name)).collect();
     let statuses: Vec<_> = STATUSES.iter().map(|status| (*status, *status)).collect();
     Ok(Condition::Property {
-        name: object.try_required_word("property", &names)?,
-        status: object.try_required_word("is", &statuses)?,
+        name: object.required_word("property", &names)?,
+        status: object.required_word("is", &statuses)?,
     })
 }
 
@@ -225,9 +225,9 @@ fn read_range(json: &Value, path: &Path<'_>) -> Result<(u64, u64), FieldError> {
     if !json.is_object() {
         return Err(FieldError::unexpected(path, "a number, or an object with at_least, at_most or both", json));
     }
-    let object = Object::try_open(json, path, "a number", &["at_least", "at_most"])?;
-    let min = object.try_integer("at_least", "a number", 0, u64::MAX)?.unwrap_or(0);
-    let max = object.try_integer("at_most", "a number", min, u64::MAX)?.unwrap_or(u64::MAX);
+    let object = Object::open(json, path, "a number", &["at_least", "at_most"])?;
+    let min = object.integer("at_least", "a number", 0, u64::MAX)?.unwrap_or(0);
+    let max = object.integer("at_most", "a number", min, u64::MAX)?.unwrap_or(u64::MAX);
     Ok((min, max))
 }
 

@@ -29,7 +29,7 @@ impl TooManyLiars {
     /// Returns the broken assumption if `scenario` configures more Byzantine nodes than its protocol tolerates.
     #[doc(hidden)]
     pub fn of(scenario: &Scenario) -> Option<TooManyLiars> {
-        let liars = ByzantineConfig::try_read(&scenario.setup()).ok()?;
+        let liars = ByzantineConfig::read(&scenario.setup()).ok()?;
         TooManyLiars::check(scenario, liars.nodes.len(), liars.from_us)
     }
 

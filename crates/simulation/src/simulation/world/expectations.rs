@@ -14,8 +14,8 @@ impl World {
     }
 
     /// Returns a copy of this run rewound to before its first event. The copy skips `expect` steps.
-    pub fn try_at_start(&self) -> Result<World, SettingsError> {
-        let mut world = World::try_new(self.scenario.clone(), self.interventions.all().clone(), self.options)?;
+    pub fn at_start(&self) -> Result<World, SettingsError> {
+        let mut world = World::new(self.scenario.clone(), self.interventions.all().clone(), self.options)?;
         if let Some(adversary) = self.adversary() {
             world.set_adversary(adversary);
         }

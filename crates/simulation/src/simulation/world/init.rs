@@ -20,15 +20,15 @@ use std::sync::Arc;
 impl World {
     /// Creates the world of `scenario` before its first event. `interventions` are recorded user actions, each of which
     /// is replayed at its event. Fails if the protocol rejects its settings.
-    pub fn try_new(
+    pub fn new(
         scenario: Arc<Scenario>,
         interventions: Arc<Vec<Intervention>>,
         options: Options,
     ) -> Result<Self, SettingsError> {
         let protocol = scenario.protocol;
         let node_count = usize::from(scenario.nodes);
-        let cluster = protocol.try_cluster(&scenario.setup())?;
-        let byzantine = liars::ByzantineConfig::try_read(&scenario.setup())?;
+        let cluster = protocol.cluster(&scenario.setup())?;
+        let byzantine = liars::ByzantineConfig::read(&scenario.setup())?;
         let seed = scenario.seed;
         let clients = Clients::new(scenario.clients, seed, protocol.problem, node_count);
         let monitor = if byzantine.nodes.is_empty() {

@@ -16,7 +16,7 @@ impl World {
     ///
     /// A crashed node keeps the role that it had. If several nodes match, returns the leader with the highest epoch
     /// (term, ballot or view), or the follower with the lowest id.
-    pub fn try_node_named(&self, name: NodeId, state: NodeState) -> Result<NodeId, RoleError> {
+    pub fn node_named(&self, name: NodeId, state: NodeState) -> Result<NodeId, RoleError> {
         let mut candidates = NodeId::all(self.nodes.len()).filter(|node| match state {
             // A paused node can be selected as the leader, but not as a follower.
             NodeState::Up => self.nodes[*node].up && (name == LEADER || !self.paused(*node)),
@@ -37,7 +37,7 @@ impl World {
     /// Returns the node that leads the highest epoch. Unlike the role `"leader"`, this counts the second twin of a
     /// Byzantine node too.
     pub(super) fn acting_leader(&self) -> Option<NodeId> {
-        let named = self.try_node_named(LEADER, NodeState::Up).ok();
+        let named = self.node_named(LEADER, NodeState::Up).ok();
         let twins = self.byzantine_nodes().intersection(self.up()).iter().filter_map(|node| {
             let (twin, _) = self.cluster.second_summary(node)?;
             twin.leads.then_some((Some(twin.epoch), node))
@@ -89,7 +89,7 @@ impl World {
             Verb::Resume { .. } => NodeState::Paused,
             _ => NodeState::Up,
         };
-        let verb = verb.map_nodes(|name| self.try_node_named(name, state))?;
+        let verb = verb.map_nodes(|name| self.node_named(name, state))?;
         match repeated_node(&verb) {
             Some(node) => Err(VerbError::RepeatedNode { node }),
             None => Ok(verb),

@@ -9,7 +9,7 @@ pub mod votes;
 pub mod words;
 
 use super::picture::Picture;
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use std::rc::Rc;
 use votes::Votes;
 
@@ -48,6 +48,3 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     all_to_all: &["Report", "Proposal"],
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();

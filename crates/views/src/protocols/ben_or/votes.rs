@@ -184,7 +184,7 @@ mod tests {
 
     #[test]
     fn coins_are_tossed_until_one_side_wins() {
-        let mut session = Session::new(library::shipped("ben-or-coin").unwrap().scenario().unwrap()).unwrap();
+        let mut session = Session::try_new(library::shipped("ben-or-coin").unwrap().try_scenario().unwrap()).unwrap();
         session.run();
         let mut past = Past::default();
         past.follow(&session);

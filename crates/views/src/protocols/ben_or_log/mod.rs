@@ -8,7 +8,7 @@ mod batches;
 mod narration;
 mod words;
 
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use crate::claims::OrderClaim;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
@@ -37,6 +37,3 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     },
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();

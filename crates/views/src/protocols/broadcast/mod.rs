@@ -13,7 +13,7 @@ pub mod words;
 
 use super::narration::*;
 use super::view::Demonstration;
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use consensus_engine::protocols::{best_effort, causal, fifo, reliable};
 
 // Node variables that several broadcasts have, as (name, explanation).
@@ -93,9 +93,3 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
         ..SHARED
     },
 ];
-
-// The parts of the views that belong to the stable public API.
-pub const BEST_EFFORT: Presenter = VIEWS[0].presenter();
-pub const RELIABLE: Presenter = VIEWS[1].presenter();
-pub const FIFO: Presenter = VIEWS[2].presenter();
-pub const CAUSAL: Presenter = VIEWS[3].presenter();

@@ -132,7 +132,7 @@ mod tests {
     use consensus_engine::session::Session;
 
     fn orders(name: &str) -> Orders {
-        let mut session = Session::new(library::shipped(name).unwrap().scenario().unwrap()).unwrap();
+        let mut session = Session::try_new(library::shipped(name).unwrap().try_scenario().unwrap()).unwrap();
         session.run();
         let perspective = Perspective::everything(session.world());
         Orders::of(&perspective, &Cluster::of(&perspective, session.world().now()), 15)

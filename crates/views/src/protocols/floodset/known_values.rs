@@ -199,7 +199,8 @@ mod tests {
 
     #[test]
     fn two_crashes_hide_a_value_for_two_rounds() {
-        let mut session = Session::new(library::shipped("floodset-rounds").unwrap().scenario().unwrap()).unwrap();
+        let mut session =
+            Session::try_new(library::shipped("floodset-rounds").unwrap().try_scenario().unwrap()).unwrap();
         session.run();
         let mut past = Past::default();
         past.follow(&session);

@@ -12,7 +12,7 @@ mod progress;
 pub mod words;
 
 use super::picture::Picture;
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use known_values::Knowledge;
 use std::rc::Rc;
 
@@ -40,6 +40,3 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     all_to_all: &["Flood"],
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();

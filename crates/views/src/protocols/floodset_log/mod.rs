@@ -9,7 +9,7 @@ mod narration;
 use super::facts::{FieldKind, Sent, Speech, Subject, state_of};
 use super::logs::EntryStyle;
 use super::work::{Chip, OpenWork, Tally, Work};
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use crate::claims::OrderClaim;
 use crate::colour::Names;
 use consensus_engine::protocol::{Command, Datum, NodeId, NodeRole};
@@ -37,9 +37,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     fork: Some(OrderClaim::UnequalSets),
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();
 
 const TITLE: &str = "Open epoch";
 const FIGURE_LEGEND: &str = "After the line come the commands that each node floods in this epoch. It appends them \

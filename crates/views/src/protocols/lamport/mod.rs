@@ -8,7 +8,7 @@ mod narration;
 mod queue;
 mod words;
 
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use crate::claims::{OrderClaim, order};
 use crate::state::run;
 use consensus_engine::simulation::World;
@@ -35,9 +35,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     claims,
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();
 
 /// Returns the statements that the page may make about this run: why delivery is blocked, or else how it is ordered.
 fn claims(world: &World) -> Vec<OrderClaim> {

@@ -339,7 +339,7 @@ mod tests {
 
     #[test]
     fn a_later_proposer_repeats_the_value_that_it_hears_of() {
-        let mut session = Session::new(Scenario::from_json(REPEATED).unwrap()).unwrap();
+        let mut session = Session::try_new(Scenario::try_from_json(REPEATED).unwrap()).unwrap();
         session.run();
         let attempts = attempts(&session, &mut Past::default());
         let shown: Vec<&Attempt> = attempts.shown().collect();
@@ -361,7 +361,7 @@ mod tests {
             let mut scenario: serde_json::Value = serde_json::from_str(REPEATED).unwrap();
             scenario["variant"] = "decide-on-one".into();
             scenario["script"].as_array_mut().unwrap().splice(4.., later_steps);
-            let mut session = Session::new(Scenario::from_json(scenario.to_string()).unwrap()).unwrap();
+            let mut session = Session::try_new(Scenario::try_from_json(scenario.to_string()).unwrap()).unwrap();
             session.run();
             let attempts = attempts(&session, &mut Past::default());
             crate::protocols::paxos::words::outcome(attempts.shown().next().unwrap(), &attempts).1
@@ -381,7 +381,7 @@ mod tests {
 
     #[test]
     fn many_attempts_are_folded() {
-        let mut session = Session::new(library::shipped("paxos-duel").unwrap().scenario().unwrap()).unwrap();
+        let mut session = Session::try_new(library::shipped("paxos-duel").unwrap().try_scenario().unwrap()).unwrap();
         let mut past = Past::default();
         session.run();
         let all = attempts(&session, &mut past);
@@ -396,7 +396,8 @@ mod tests {
 
     #[test]
     fn an_adversary_lets_proposers_hear_of_no_other_value() {
-        let mut session = Session::new(library::shipped("paxos-adversary").unwrap().scenario().unwrap()).unwrap();
+        let mut session =
+            Session::try_new(library::shipped("paxos-adversary").unwrap().try_scenario().unwrap()).unwrap();
         session.seek(60);
         let all = attempts(&session, &mut Past::default());
         assert!(all.one_accepted().is_some() && all.changes_value());
@@ -404,7 +405,8 @@ mod tests {
 
     #[test]
     fn the_past_is_the_same_whether_it_is_followed_or_replayed() {
-        let mut session = Session::new(library::shipped("paxos-one-value").unwrap().scenario().unwrap()).unwrap();
+        let mut session =
+            Session::try_new(library::shipped("paxos-one-value").unwrap().try_scenario().unwrap()).unwrap();
         let mut followed = Past::default();
         while session.step() {
             followed.follow(&session);

@@ -8,7 +8,7 @@ mod narration;
 pub mod words;
 
 use super::picture::Picture;
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use attempts::Attempts;
 use std::rc::Rc;
 
@@ -39,6 +39,3 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ],
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();

@@ -8,7 +8,7 @@ mod narration;
 mod votes;
 
 use super::facts::{FieldKind, Sent, Speech, Subject};
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use crate::claims::log::Election;
 use consensus_engine::protocol::{Datum, NodeRole};
 use consensus_engine::protocols::pbft::{Message, Pbft};
@@ -37,9 +37,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     all_to_all: &["PREPARE", "COMMIT", "VIEW-CHANGE"],
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();
 
 /// The leader's role, and the protocol's name for it.
 const PRIMARY: (NodeRole, &str) = (NodeRole::Leader, "primary");

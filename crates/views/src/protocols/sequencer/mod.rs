@@ -7,7 +7,7 @@
 mod narration;
 mod words;
 
-use super::{Presenter, ProtocolView, broadcast, neutral};
+use super::{ProtocolView, broadcast, neutral};
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "sequencer",
@@ -26,6 +26,3 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ],
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();

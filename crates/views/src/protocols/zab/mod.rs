@@ -6,7 +6,7 @@
 mod narration;
 mod words;
 
-use super::{Presenter, ProtocolView, neutral};
+use super::{ProtocolView, neutral};
 use crate::claims::log::Election;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
@@ -41,6 +41,3 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ],
     ..neutral::VIEW
 };
-
-/// The part of the view that belongs to the stable public API.
-pub const PRESENTER: Presenter = VIEW.presenter();

@@ -436,7 +436,7 @@ fn scenario(case: &Case, variant: &str) -> Scenario {
         case.settings,
         steps.join(", ")
     );
-    Scenario::from_json(json).expect("a scenario")
+    Scenario::try_from_json(json).expect("a scenario")
 }
 
 fn question(case: &Case, scenario: &Scenario) -> Question {
@@ -466,15 +466,15 @@ fn ask(case: &Case, variant: &str) -> Answer {
     let scenario = scenario(case, variant);
     let states = if variant == "correct" { MAX_STATES } else { u64::MAX };
     let bounds = Bounds { states, ..Bounds::NONE };
-    answer::ask(&scenario, &question(case, &scenario), Order::Breadth, bounds, threads()).expect("an answer")
+    answer::try_ask(&scenario, &question(case, &scenario), Order::Breadth, bounds, threads()).expect("an answer")
 }
 
 /// Asserts that the run of the counterexample violates the property with its last event.
 fn assert_replays(answer: &Answer, property: &str) {
     let found = answer.counterexample.as_ref().expect("a counterexample");
     let run = found.run.as_ref().unwrap_or_else(|error| panic!("{}: {error}", answer.text()));
-    let again = Scenario::from_json(run.scenario.to_json()).expect("the scenario as a file");
-    let mut session = Session::new(again).expect("a run");
+    let again = Scenario::try_from_json(run.scenario.to_json()).expect("the scenario as a file");
+    let mut session = Session::try_new(again).expect("a run");
     session.run();
     let last = session.world().events() - 1;
     let violated = session.properties().into_iter().any(|judged| {

@@ -72,9 +72,9 @@ fn reductions_keep_the_verdict() {
             }
             let mut question = question(case, &scenario);
             let few = Bounds { states: 3_000_000, ..Bounds::NONE };
-            let with = answer::ask(&scenario, &question, Order::Breadth, few, 1).expect("an answer");
-            *request::named(&mut question.reductions, reduction).expect("a reduction") = false;
-            let without = answer::ask(&scenario, &question, Order::Breadth, few, 1).expect("an answer");
+            let with = answer::try_ask(&scenario, &question, Order::Breadth, few, 1).expect("an answer");
+            *request::reduction_flag(&mut question.reductions, reduction).expect("a reduction") = false;
+            let without = answer::try_ask(&scenario, &question, Order::Breadth, few, 1).expect("an answer");
             assert_eq!(with.progress.ended, without.progress.ended, "{reduction}: {}{}", with.text(), without.text());
             assert_ne!(with.progress.ended, Some(StopReason::States), "{reduction}: {}", with.text());
             assert_eq!(with.violated(), without.violated(), "{reduction}: {}{}", with.text(), without.text());
@@ -119,7 +119,7 @@ fn histories(case: &Case, reduction: &str, with: bool) -> BTreeSet<String> {
     let scenario = scenario(case, "correct");
     let mut question = Question { only: Vec::new(), ..question(case, &scenario) };
     question.reductions.symmetry = false;
-    *request::named(&mut question.reductions, reduction).expect("a reduction") = with;
+    *request::reduction_flag(&mut question.reductions, reduction).expect("a reduction") = with;
     let model = ClusterModel::of_scenario(&scenario, &question).expect("a space");
     let states = reachable_states(&model, |state| state.print);
     let cache = model.cache();

@@ -16,7 +16,7 @@ fn every_state_is_counted() {
 #[test]
 fn a_search_from_the_first_events_finds_all_states() {
     for known in KNOWN {
-        let scenario = Scenario::from_json(known.file).expect("a scenario");
+        let scenario = Scenario::try_from_json(known.file).expect("a scenario");
         for event in [0, scenario.nodes.into()] {
             let recording = Recording { cursor: Some(event), ..Recording::new(scenario.clone()) };
             let session = Session::open(recording).expect("a session");

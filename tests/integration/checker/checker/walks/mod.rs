@@ -15,7 +15,7 @@ fn scenario(protocol: &str, variant: &str, settings: &str) -> Scenario {
         r#"{{"version": 1, "protocol": "{protocol}", "variant": "{variant}", "nodes": 3, "settings": {settings},
             "network": {{"model": "asynchronous"}}, "stop": {{"events": 1}}}}"#
     );
-    Scenario::from_json(json).expect("a scenario")
+    Scenario::try_from_json(json).expect("a scenario")
 }
 
 fn plan(walks: u64, seed: u64) -> Plan {
@@ -37,8 +37,8 @@ fn assert_replays(finding: &Finding) {
     let context =
         format!("{} {}: {}: {steps:#?}", finding.scenario.protocol.id, finding.scenario.variant, found.property);
     let run = found.run.as_ref().unwrap_or_else(|error| panic!("{error}: {context}"));
-    let (recording, _) = link::decode(&link::encode(&run.recording()).expect("a link")).expect("a run");
-    let mut session = Session::new(recording.scenario).expect("a run");
+    let (recording, _) = link::decode(&link::try_encode(&run.recording()).expect("a link")).expect("a run");
+    let mut session = Session::try_new(recording.scenario).expect("a run");
     session.run();
     let world = session.world();
     assert_eq!(world.ended(), Some(&EndReason::Events), "{context}");
@@ -115,7 +115,7 @@ fn sizes_that_the_settings_rule_out_are_skipped() {
     let five = Scenario { nodes: 5, ..scenario("ben-or", "correct", "{}") };
     let mut json = five.to_value();
     json["settings"] = serde_json::json!({"f": 2});
-    let scenario = Scenario::from_json(json.to_string()).expect("a scenario");
+    let scenario = Scenario::try_from_json(json.to_string()).expect("a scenario");
     assert_eq!(walk(&scenario, plan(1, 1)).extent(), "1 random walk of up to 400 steps on 5 nodes");
     let mut small = plan(1, 1);
     small.nodes = 3..=4;
@@ -161,7 +161,7 @@ fn a_local_rule_sees_each_step_and_fails_at_the_faulty_one() {
 #[test]
 fn the_built_in_rules_can_be_added_one_by_one() {
     fn broken(protocol: &str, variant: &str, rule: impl LocalRule + Clone + 'static) -> String {
-        let scenario = library::bug(protocol, variant).expect("a scenario").scenario().expect("a scenario");
+        let scenario = library::bug(protocol, variant).expect("a scenario").try_scenario().expect("a scenario");
         // With some seeds, a property is violated before the rule is broken.
         let mut findings = (1..=20).filter_map(|seed| {
             let mut plan = plan(400, seed);

@@ -12,7 +12,9 @@ use std::fmt::Write;
 /// Returns the scenario of each broken variant.
 fn variants() -> impl Iterator<Item = Scenario> {
     let all = registry::ALL.iter().flat_map(|info| info.variants.iter().map(|variant| (info.id, variant.id)));
-    all.map(|(protocol, variant)| library::bug(protocol, variant).expect("a scenario").scenario().expect("a scenario"))
+    all.map(|(protocol, variant)| {
+        library::bug(protocol, variant).expect("a scenario").try_scenario().expect("a scenario")
+    })
 }
 
 fn plan(scenario: &Scenario, walks: u64) -> Plan {

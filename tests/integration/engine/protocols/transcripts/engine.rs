@@ -181,7 +181,8 @@ fn open(scenario: &Map<String, Json>, steps: &[Json], manual: bool, clock_ms: u6
         scenario.insert("stop".to_owned(), json!({ "at_ms": clock_ms.max(1) }));
     }
     scenario.insert("script".to_owned(), Json::Array(steps));
-    Session::new(Scenario::from_json(Json::Object(scenario).to_string())?)
+    Session::try_new(Scenario::try_from_json(Json::Object(scenario).to_string()).map_err(|error| error.to_string())?)
+        .map_err(|error| error.to_string())
 }
 
 fn format_rejection(error: &str, last: usize) -> String {

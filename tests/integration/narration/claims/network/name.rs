@@ -72,7 +72,7 @@ fn random_action(random: &mut Random, world: &World) -> Option<Action> {
         9 => Action::HoldMessage { id: id? },
         10 => Action::DropMessage { id: id? },
         11 => Action::Step(setup::network_step(world)?),
-        _ if !world.network().whole() => Action::Step(Verb::Heal),
+        _ if !world.network().is_fully_connected() => Action::Step(Verb::Heal),
         _ => match (world.up().iter().find(|node| world.paused(*node)), slowed) {
             (Some(node), _) => Action::Step(Verb::Resume { node }),
             (_, Some(node)) => Action::Step(Verb::Slow { node, by_us: 0 }),
@@ -92,7 +92,7 @@ fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
         if seed / 24 % 2 == 1 {
             scenario.network.links = consensus_engine::scenario::Links::AnyOrder;
         }
-        let (mut witness, mut session) = (Witness::new(scenario.nodes), Session::new(scenario).unwrap());
+        let (mut witness, mut session) = (Witness::new(scenario.nodes), Session::try_new(scenario).unwrap());
         for sample in 0..20 {
             let acted = sample % 2 == 1
                 && random_action(&mut random, session.world()).is_some_and(|action| session.act(action));
@@ -118,7 +118,7 @@ fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
 
 #[test]
 fn the_name_of_the_network_is_true_in_the_shipped_scenarios() {
-    let shipped = library::all().chain(library::BUGS).map(|shipped| shipped.scenario().unwrap());
+    let shipped = library::all().chain(library::BUGS).map(|shipped| shipped.try_scenario().unwrap());
     for scenario in shipped.filter(|scenario| scenario.network.model != Model::Asynchronous) {
         test_support::visitor::watch(scenario, |moment| {
             check(moment).unwrap_or_else(|why| panic!("{why}\n{}", moment.describe()));
@@ -127,7 +127,7 @@ fn the_name_of_the_network_is_true_in_the_shipped_scenarios() {
 }
 
 fn raft(model: Model, at: u64) -> Session {
-    let mut session = Session::new(setup::with_model(&setup::opening(), model)).unwrap();
+    let mut session = Session::try_new(setup::with_model(&setup::opening(), model)).unwrap();
     session.advance(at);
     session
 }
@@ -206,16 +206,16 @@ fn a_cut_after_gst_moves_gst_to_its_end() {
 
 #[test]
 fn lost_progress_is_a_note_and_lost_safety_a_warning() {
-    let note = |scenario: Scenario| header(&Session::new(scenario).unwrap()).1;
+    let note = |scenario: Scenario| header(&Session::try_new(scenario).unwrap()).1;
     let asynchronous = |id| setup::run_of(registry::find(id).unwrap(), Model::Asynchronous, 5, 113);
     assert_eq!(note(asynchronous("paxos")), "Still safe; progress is not promised.");
     assert_eq!(note(asynchronous("ben-or")), "");
     assert!(note(asynchronous("floodset")).starts_with("! Agreement is no longer promised."));
-    let figure_8 = library::bug("raft", "commit-older-term").unwrap().scenario().unwrap();
+    let figure_8 = library::bug("raft", "commit-older-term").unwrap().try_scenario().unwrap();
     assert_eq!(note(Scenario { variant: "correct", ..figure_8.clone() }), "Still safe; progress is not promised.");
     assert_eq!(note(figure_8), "Progress is not promised in this network.");
 
-    let mut floodset = Session::new(setup::with_model(&asynchronous("floodset"), Model::Synchronous)).unwrap();
+    let mut floodset = Session::try_new(setup::with_model(&asynchronous("floodset"), Model::Synchronous)).unwrap();
     floodset.advance(80_000);
     assert!(floodset.perform(Verb::Slow { node: NodeId(0), by_us: 200_000 }));
     assert!(header(&floodset).1.starts_with("! Agreement is no longer promised. Synchrony ended"));
@@ -224,7 +224,7 @@ fn lost_progress_is_a_note_and_lost_safety_a_warning() {
 
 #[test]
 fn an_election_is_not_interrupted_by_the_offer_of_an_unstable_network() {
-    let mut session = Session::new(setup::opening()).unwrap();
+    let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     let offered = |session: &mut Session| {
         view(session).headline.account.suggestions.iter().any(|suggestion| suggestion.disturbs_network())

@@ -1,8 +1,6 @@
 //! Tests that a history passes only if all of it was read: named clients, damaged lines and contradictory times.
 
-use consensus_simulation::properties::linearizable::{
-    HistoryError, Options, Order, Witness, check, try_parse, try_parse_with,
-};
+use consensus_simulation::properties::linearizable::{HistoryError, Options, Order, Witness, check, parse, parse_with};
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use serde_json::{Value, json};
@@ -11,7 +9,7 @@ use test_support::damage::Damage;
 const WRITE: &str = "0 :invoke :write 1\n0 :ok :write 1\n";
 
 fn verdict(text: &str) -> Result<Option<bool>, HistoryError> {
-    Ok(check(&try_parse(text)?).linearizable)
+    Ok(check(&parse(text)?).linearizable)
 }
 
 #[track_caller]
@@ -23,7 +21,7 @@ fn assert_rejected(text: &str, start: &str) {
 #[test]
 fn a_named_client_is_read() {
     let text = format!("{WRITE}c1 :invoke :read nil\nc1 :ok :read nil");
-    let Witness::Conflict(conflict) = check(&try_parse(&text).unwrap()).witness else { panic!() };
+    let Witness::Conflict(conflict) = check(&parse(&text).unwrap()).witness else { panic!() };
     assert!(conflict.why.starts_with(r#"line 4: process "c1" read nil, but process 0 wrote 1"#), "{}", conflict.why);
     assert_eq!(verdict(&text.replace(":ok :read nil", ":ok :read 1")), Ok(Some(true)));
 }
@@ -110,7 +108,7 @@ fn a_verdict_must_hold_in_both_orders() {
     for text in
         [late_invoke, &late_invoke.replace("time", "logged_at"), &times_of_day, &one_time_missing, &one_time_unreadable]
     {
-        let verdict = check(&try_parse(text).unwrap());
+        let verdict = check(&parse(text).unwrap());
         assert!(
             matches!(&verdict.witness, Witness::Unsettled { unsettled } if unsettled.contains("--order")),
             "{text}"
@@ -120,7 +118,7 @@ fn a_verdict_must_hold_in_both_orders() {
     for (order, expected) in [(Order::File, true), (Order::Time, false)] {
         let mut options = Options::default();
         options.order = Some(order);
-        assert_eq!(check(&try_parse_with(late_invoke, &options).unwrap()).linearizable, Some(expected));
+        assert_eq!(check(&parse_with(late_invoke, &options).unwrap()).linearizable, Some(expected));
     }
     for (value, expected) in [("1", true), ("2", false)] {
         assert_eq!(verdict(&late_invoke.replace("null", value)), Ok(Some(expected)));

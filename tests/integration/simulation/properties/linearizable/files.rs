@@ -178,12 +178,12 @@ fn a_file_that_would_be_misread_is_rejected_with_its_line() {
             "line 2: completes on a different key than was invoked in line 1",
         ),
     ] {
-        let error = parse(text).unwrap_err();
+        let error = parse(text).unwrap_err().to_string();
         assert!(error.starts_with(message), "{text}: {error}");
     }
     for deep in ["[", "{:a ", "#t ", "#_"] {
         assert!(parse(&format!("{{:process 0 :type :invoke :f :write :value {}", deep.repeat(100_000))).is_err());
     }
     let nested = format!("{{:process 0 :type :invoke :f :write :value {}{}}}", "[".repeat(30_000), "]".repeat(30_000));
-    assert!(parse(&nested).unwrap_err().starts_with("line 1: a value is"));
+    assert!(parse(&nested).unwrap_err().to_string().starts_with("line 1: a value is"));
 }

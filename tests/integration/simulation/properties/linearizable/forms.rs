@@ -29,7 +29,7 @@ fn why(text: &str) -> String {
 
 #[track_caller]
 fn assert_rejected(text: &str, part: &str) {
-    let message = parse(text).map(drop).expect_err(text);
+    let message = parse(text).map(drop).expect_err(text).to_string();
     assert!(message.contains(part), "{text}: {message}");
 }
 

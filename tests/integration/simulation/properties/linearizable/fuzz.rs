@@ -100,13 +100,15 @@ fn damage(count: u32) {
         }
         match parse(&text) {
             Ok(history) => judged += u32::from(check_within(&history, 100_000).linearizable.is_some()),
-            Err(message) if message.contains("no operations") => {}
+            Err(message) if message.to_string().contains("no operations") => {}
             Err(message) => {
-                let line =
-                    message.strip_prefix("line ").and_then(|rest| rest.split_once(": ")?.0.parse::<usize>().ok());
+                let line = message
+                    .to_string()
+                    .strip_prefix("line ")
+                    .and_then(|rest| rest.split_once(": ")?.0.parse::<usize>().ok());
                 let lines = 1..=text.split('\n').count();
                 assert!(line.is_some_and(|line| lines.contains(&line)), "{message}: {text:?}");
-                assert!(!message.contains('\n') && message.len() < 400, "{message}: {text:?}");
+                assert!(!message.to_string().contains('\n') && message.to_string().len() < 400, "{message}: {text:?}");
             }
         }
     }

@@ -462,7 +462,7 @@ fn an_invalid_history_is_rejected_with_the_line_and_the_reason() {
         ),
     ];
     for (text, message) in cases {
-        assert_eq!(parse(text).unwrap_err(), message, "{text}");
+        assert_eq!(parse(text).unwrap_err().to_string(), message, "{text}");
     }
 }
 
@@ -487,7 +487,7 @@ fn completions_must_match_their_invocations() {
         ("0 invoke write 1\n 0 ok write 1 true", "line 2: result belongs to the completion of a cas"),
     ];
     for (text, message) in cases {
-        assert_eq!(parse(&history(text)).unwrap_err(), message, "{text}");
+        assert_eq!(parse(&history(text)).unwrap_err().to_string(), message, "{text}");
     }
 }
 
@@ -495,16 +495,19 @@ fn completions_must_match_their_invocations() {
 fn size_limits_are_enforced_and_reported() {
     let long = format!(r#"{{"process":0,"type":"invoke","f":"write","value":"{}"}}"#, "x".repeat(64 * 1024));
     let message = "line 2: an entry has at most 65536 bytes";
-    assert_eq!(parse(&format!("\n{long}")).unwrap_err(), message);
+    assert_eq!(parse(&format!("\n{long}")).unwrap_err().to_string(), message);
     let mut many = String::new();
     for _ in 0..500_001 {
         many += "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\n{\"process\":0,\"type\":\"info\"}\n";
         many += "{\"process\":1,\"type\":\"invoke\",\"f\":\"read\"}\n{\"process\":1,\"type\":\"info\"}\n";
     }
-    assert_eq!(parse(&many).unwrap_err(), "line 2000001: a history has at most 1000000 operations");
-    assert_eq!(parse(&"\n".repeat(4_000_001)).unwrap_err(), "line 4000001: a history has at most 4000000 lines");
+    assert_eq!(parse(&many).unwrap_err().to_string(), "line 2000001: a history has at most 1000000 operations");
+    assert_eq!(
+        parse(&"\n".repeat(4_000_001)).unwrap_err().to_string(),
+        "line 4000001: a history has at most 4000000 lines"
+    );
     let nested = format!(r#"{{"process":0,"type":"invoke","f":"write","value":{}}}"#, "[".repeat(60_000));
-    assert!(parse(&nested).unwrap_err().starts_with("line 1: not valid JSON: recursion limit exceeded"));
+    assert!(parse(&nested).unwrap_err().to_string().starts_with("line 1: not valid JSON: recursion limit exceeded"));
 }
 
 #[test]
@@ -537,8 +540,8 @@ proptest! {
         if cut { damaged.truncate(at) } else { damaged.insert(at, byte) }
         match parse(&damaged.into_iter().collect::<String>()) {
             Ok(history) => { check_within(&history, 1_000_000); }
-            Err(message) if at == 0 => prop_assert!(!message.contains('\n'), "{message}"),
-            Err(message) => prop_assert!(message.starts_with("line ") && !message.contains('\n'), "{message}"),
+            Err(message) if at == 0 => prop_assert!(!message.to_string().contains('\n'), "{message}"),
+            Err(message) => prop_assert!(message.to_string().starts_with("line ") && !message.to_string().contains('\n'), "{message}"),
         }
     }
 }

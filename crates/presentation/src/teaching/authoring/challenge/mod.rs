@@ -28,7 +28,7 @@ pub use goal::Goal;
 pub use kept_texts::{confirm_texts, unchecked_texts};
 pub use proposals::{Proposal, proposals};
 pub(super) use review::check_texts;
-pub use review::{Review, text_error, text_fault, without_goal, without_texts};
+pub use review::{Review, text_error, without_goal, without_texts};
 pub use split::{Takeover, takeovers};
 
 use super::files::{ChallengeFile, ChallengeNotes, Fields, Header, Limits};
@@ -56,13 +56,13 @@ const SAME_RULE_SIMILARITY: f64 = 0.5;
 
 /// Creates a challenge from a run. Students take over after `takeover` events, by default just before the lecturer's
 /// first move. `tag` makes the challenge's id unique.
-pub fn try_from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draft, ChallengeError> {
+pub fn from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draft, ChallengeError> {
     let id = format!("{}-challenge-{tag:04x}", run.scenario.protocol.id);
     let mut draft = Draft::new(Kind::Challenge, json!({"version": 1, "id": id, "title": "", "mission": ""}));
     give_hints(&mut draft, true);
     let with_takeover = |takeover: Option<u32>| {
         let mut draft = draft.clone();
-        try_set_run(&mut draft, run, takeover).map(|()| draft)
+        set_run(&mut draft, run, takeover).map(|()| draft)
     };
     let first_attempt = with_takeover(takeover);
     let is_chosen_by_lecturer = takeover.is_some() || !run.interventions.is_empty();
@@ -110,16 +110,16 @@ pub fn not_repeated(draft: &Draft) -> Option<String> {
 }
 
 /// Creates a draft from a built-in challenge. The copy gets a new id, to keep its marks and progress separate.
-pub fn try_from_shipped(text: &str, tag: u16) -> Result<Draft, DocumentError> {
-    let mut draft = Draft::new(Kind::Challenge, json::try_parse(text.as_bytes())?);
-    let id = format!("{}-{tag:04x}", Challenge::try_from_json(text)?.id);
+pub fn from_shipped(text: &str, tag: u16) -> Result<Draft, DocumentError> {
+    let mut draft = Draft::new(Kind::Challenge, json::parse(text.as_bytes())?);
+    let id = format!("{}-{tag:04x}", Challenge::from_json(text)?.id);
     Header::edit(&mut draft.file, |header| header.id = Some(id));
     Ok(draft)
 }
 
 /// Replaces the run of a draft. Keeps the lecturer's texts, and the goal if the new run reaches it. On error, the draft
 /// is unchanged.
-pub fn try_set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), ChallengeError> {
+pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), ChallengeError> {
     let split = split::split_run(run, takeover)?;
     let mut next = draft.clone();
     kept_texts::record(&mut next);
@@ -174,24 +174,24 @@ fn with_first_valid_goal(draft: &Draft, proposed: &[Proposal]) -> Option<Draft> 
         None => draft.clone(),
     };
     let alternatives = proposed.iter().map(|proposal| with_goal(draft, &proposal.goal));
-    std::iter::once(with_current_goal).chain(alternatives).find(|candidate| Review::try_begin(candidate).is_ok())
+    std::iter::once(with_current_goal).chain(alternatives).find(|candidate| Review::begin(candidate).is_ok())
 }
 
 /// Returns the run that a draft was made from, and the number of events before the takeover. If that run was not
 /// stored, replays the solution.
-pub fn try_run_of(draft: &Draft) -> Result<(Recording, u32), ChallengeError> {
+pub fn run_of(draft: &Draft) -> Result<(Recording, u32), ChallengeError> {
     if let ChallengeNotes { run: Some(run), takeover: Some(takeover), .. } = ChallengeNotes::read(&draft.notes) {
-        let (recording, ..) = link::try_decode(&run)?;
+        let (recording, ..) = link::decode(&run)?;
         return Ok((recording, takeover));
     }
-    let challenge = Challenge::try_from_json(&without_goal(draft).to_string())?;
-    Ok((challenge.try_solved()?, challenge.try_open()?.world().events()))
+    let challenge = Challenge::from_json(&without_goal(draft).to_string())?;
+    Ok((challenge.solved()?, challenge.open()?.world().events()))
 }
 
 /// Describes the goal of a draft as an English clause.
 pub fn goal_in_words(draft: &Draft) -> Option<String> {
     let file = ChallengeFile::read(&draft.file);
-    Some(Condition::try_from_json(&file.goal.to_string(), scenario_of(&file)?.nodes).ok()?.in_words())
+    Some(Condition::from_json(&file.goal.to_string(), scenario_of(&file)?.nodes).ok()?.in_words())
 }
 
 /// Sets the maximum number of moves. `None` removes the limit.
@@ -337,24 +337,4 @@ fn rule_choices(scenario: &Scenario) -> Vec<String> {
         }
     }
     rules.into_iter().map(str::to_owned).collect()
-}
-
-/// Like [`try_from_run`], but returns the error as text.
-pub fn from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draft, String> {
-    try_from_run(run, takeover, tag).map_err(|error| error.to_string())
-}
-
-/// Like [`try_set_run`], but returns the error as text.
-pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), String> {
-    try_set_run(draft, run, takeover).map_err(|error| error.to_string())
-}
-
-/// Like [`try_run_of`], but returns the error as text.
-pub fn run_of(draft: &Draft) -> Result<(Recording, u32), String> {
-    try_run_of(draft).map_err(|error| error.to_string())
-}
-
-/// Like [`try_from_shipped`], but returns the error as text.
-pub fn from_shipped(text: &str, tag: u16) -> Result<Draft, String> {
-    try_from_shipped(text, tag).map_err(|error| error.to_string())
 }

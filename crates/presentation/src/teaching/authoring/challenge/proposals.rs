@@ -37,7 +37,7 @@ pub struct Proposal {
 /// Returns the goals that the draft's solution reaches, the most interesting first.
 pub fn proposals(draft: &Draft) -> Vec<Proposal> {
     let file = without_goal(draft);
-    let Ok(Challenge { scenario, solution: Solution::Steps(steps), .. }) = Challenge::try_from_json(&file.to_string())
+    let Ok(Challenge { scenario, solution: Solution::Steps(steps), .. }) = Challenge::from_json(&file.to_string())
     else {
         return Vec::new();
     };
@@ -74,7 +74,7 @@ fn propose(goal: &Goal, solved: &World, idle: &World) -> Option<Proposal> {
 /// Plays `steps` in the scenario, and then runs it to its end.
 fn run_to_end(scenario: &Scenario, steps: &[Step]) -> Option<Session> {
     let mut session = Session::try_new(scenario.clone()).ok()?;
-    solution::try_play(&mut session, steps).ok()?;
+    solution::play(&mut session, steps).ok()?;
     session.run();
     Some(session)
 }
@@ -161,7 +161,7 @@ fn max_reached(goal: &Goal, world: &World) -> u64 {
 }
 
 fn parse_condition(scenario: &Scenario, json: Value) -> Option<Condition> {
-    Condition::try_from_json(&json.to_string(), scenario.nodes).ok()
+    Condition::from_json(&json.to_string(), scenario.nodes).ok()
 }
 
 fn max_simultaneous_leaders(world: &World) -> usize {
@@ -185,7 +185,7 @@ fn ms_without_delivery(world: &World) -> u64 {
 /// Replays the run to find the time of its first delivery.
 fn first_delivery_us(world: &World) -> Option<u64> {
     let has_delivered = parse_condition(world.scenario(), Goal::Delivered(1).state())?;
-    let mut replay = world.try_at_start().ok()?;
+    let mut replay = world.at_start().ok()?;
     let is_reached = evaluation::run_until(has_delivered, &mut replay);
     is_reached.then(|| replay.now())
 }

@@ -25,7 +25,7 @@ pub(super) fn wins(challenge: &Challenge, session: &mut Session) -> bool {
 /// Plays between 1 and 2n + 1 random moves, where n is the length of the solution, and returns the run.
 pub(super) fn attempt(challenge: &Challenge, seed: u64) -> Option<Session> {
     let Solution::Steps(steps) = &challenge.solution else { return None };
-    let mut session = challenge.try_open().ok()?;
+    let mut session = challenge.open().ok()?;
     let mut random = Random::stream(seed, RANDOM_STREAM);
     session.start_nodes();
     let opens_at_us = challenge.scenario.opens_at_us.unwrap_or(0);

@@ -32,18 +32,18 @@ pub struct Review {
 impl Review {
     /// Checks that the solution wins and that doing nothing loses. The error tells the lecturer why the challenge
     /// cannot be handed out.
-    pub fn try_begin(draft: &Draft) -> Result<Review, ChallengeError> {
+    pub fn begin(draft: &Draft) -> Result<Review, ChallengeError> {
         if ChallengeFile::read(&draft.file).allow == Some(Vec::new()) {
             return Err(ChallengeError::NoMovesAllowed);
         }
-        let challenge = Challenge::try_from_json(&without_texts(draft).to_string())?;
+        let challenge = Challenge::from_json(&without_texts(draft).to_string())?;
         let mut idle = Session::try_new(challenge.scenario.clone())?;
-        solution::try_play(&mut idle, &[])?;
+        solution::play(&mut idle, &[])?;
         if random_play::wins(&challenge, &mut idle) {
             return Err(ChallengeError::WonWithoutMoves);
         }
         if let Solution::Steps(_) = challenge.solution
-            && let Some(reason) = grade(&challenge, &challenge.try_solved()?).reasons.first()
+            && let Some(reason) = grade(&challenge, &challenge.solved()?).reasons.first()
         {
             return Err(ChallengeError::Unsolved { reason: reason.sentence.clone() });
         }
@@ -148,9 +148,4 @@ pub(crate) fn check_texts(draft: &Draft) -> Result<(), ChallengeError> {
 /// Returns an error message for the first text field that cannot be handed out.
 pub fn text_error(draft: &Draft) -> Option<String> {
     check_texts(draft).err().map(|error| error.to_string())
-}
-
-/// An earlier name of [`text_error`].
-pub fn text_fault(draft: &Draft) -> Option<String> {
-    text_error(draft)
 }

@@ -125,7 +125,7 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
     if solution.is_empty() {
         return Err(ChallengeError::NoMoves);
     }
-    Ok(SplitRun { scenario: scenario.try_checked()?, solution, takeover })
+    Ok(SplitRun { scenario: scenario.checked()?, solution, takeover })
 }
 
 /// Adds the lecturer's moves from before the takeover to the script, and sets the time at which the scenario opens.
@@ -275,7 +275,7 @@ fn replay_and_set_end(
     let mut session = Session::try_new(scenario.clone())?;
     steps.retain_mut(|step| {
         step.optional = false;
-        solution::try_play(&mut session, std::slice::from_ref(step)).is_ok()
+        solution::play(&mut session, std::slice::from_ref(step)).is_ok()
     });
     if is_timed {
         let opens_at_us = scenario.opens_at_us.unwrap_or(0);

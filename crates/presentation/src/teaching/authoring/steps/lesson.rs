@@ -74,14 +74,14 @@ pub fn skeleton(lesson: &Value) -> Value {
 }
 
 fn parse_skeleton(lesson: &Value) -> Result<Lesson, ContentError> {
-    Lesson::try_from_json(&skeleton(lesson).to_string()).map_err(ContentError::Document)
+    Lesson::from_json(&skeleton(lesson).to_string()).map_err(ContentError::Document)
 }
 
 /// Returns the right answer to the question of a step.
 pub fn right_answer(lesson: &Value, index: usize) -> Option<RightAnswer> {
     let lesson = parse_skeleton(lesson).ok()?;
     let Exercise::Question(question) = &lesson.steps.get(index)?.exercise else { return None };
-    let mut session = lesson.try_open(index).ok()??;
+    let mut session = lesson.open(index).ok()??;
     if !session.run_until(question.until.clone()) {
         return None;
     }
@@ -90,7 +90,7 @@ pub fn right_answer(lesson: &Value, index: usize) -> Option<RightAnswer> {
 
 /// Returns the lesson with only the steps whose indexes are in `order`, in that order. Each step still opens the same
 /// run. Fails if a step cannot be separated from its predecessor.
-pub fn try_arranged(lesson: &Value, order: &[usize]) -> Result<Value, LessonStepError> {
+pub fn arranged(lesson: &Value, order: &[usize]) -> Result<Value, LessonStepError> {
     let old_steps = steps(lesson);
     let mut new_steps = Vec::new();
     // A step that only links to challenges does not affect the run, so it does not count as a predecessor.
@@ -111,15 +111,15 @@ pub fn try_arranged(lesson: &Value, order: &[usize]) -> Result<Value, LessonStep
 fn with_own_run(file: &Value, index: usize) -> Result<Value, LessonStepError> {
     let lesson = parse_skeleton(file)?;
     let mut step = steps(file)[index].clone();
-    let (scenario, world) = match lesson.try_open(index)? {
+    let (scenario, world) = match lesson.open(index)? {
         Some(session) => (session.scenario().clone(), session.world().clone()),
         // A step that follows tasks continues the run of their solution.
         None => {
-            let Some(solved) = (0..index).rev().find_map(|earlier| lesson.try_solved(earlier).ok()) else {
+            let Some(solved) = (0..index).rev().find_map(|earlier| lesson.solved(earlier).ok()) else {
                 return Ok(step);
             };
             let scenario =
-                Session::try_as_scenario(solved.recording()).map_err(|_| LessonStepError::Inseparable { index })?;
+                Session::as_scenario(solved.recording()).map_err(|_| LessonStepError::Inseparable { index })?;
             (scenario, solved.world().clone())
         }
     };
@@ -143,9 +143,4 @@ fn with_own_run(file: &Value, index: usize) -> Result<Value, LessonStepError> {
         step.opens_at_ms = opening.at_ms();
     });
     Ok(step)
-}
-
-/// Like [`try_arranged`], but returns the error as text.
-pub fn arranged(lesson: &Value, order: &[usize]) -> Result<Value, String> {
-    try_arranged(lesson, order).map_err(|error| error.to_string())
 }

@@ -46,7 +46,7 @@ impl Opening {
             }
         }
         let mut scenario =
-            Session::try_as_scenario(truncated_recording(session)).map_err(|_| LessonStepError::NotRepeatable)?;
+            Session::as_scenario(truncated_recording(session)).map_err(|_| LessonStepError::NotRepeatable)?;
         if !session.interventions().is_empty() {
             // The title and description apply to the run without the interventions.
             (scenario.title, scenario.watch) = Default::default();
@@ -75,7 +75,7 @@ impl Opening {
 
     /// Opens the run after all events of the instant that it reaches with `events` events.
     fn at_instant(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, LessonStepError> {
-        let mut session = Session::try_new(scenario.try_checked()?)?;
+        let mut session = Session::try_new(scenario.checked()?)?;
         session.seek(events);
         let instant = session.world().now();
         session.advance(instant);

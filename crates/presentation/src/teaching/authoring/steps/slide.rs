@@ -95,8 +95,8 @@ pub struct Outline {
 
 impl Outline {
     /// Computes the outline by replaying the slide's run. Fails if the slide has no valid link to a run.
-    pub fn try_of(slide: &Value) -> Result<Outline, SlideError> {
-        let session = Session::try_open(recording(slide)?)?;
+    pub fn of(slide: &Value) -> Result<Outline, SlideError> {
+        let session = Session::open(recording(slide)?)?;
         let last_stop = SlideFile::read(slide).stops.last().map(StopFile::read);
         let beats = Outline::later_beats(&session, last_stop);
         let mut beginnings = Outline::beginnings_up_to_cursor(&session);
@@ -194,7 +194,7 @@ impl Outline {
 }
 
 fn recording(slide: &Value) -> Result<Recording, RecordingError> {
-    link::try_decode(&SlideFile::read(slide).link.unwrap_or_default()).map(|(recording, _)| recording)
+    link::decode(&SlideFile::read(slide).link.unwrap_or_default()).map(|(recording, _)| recording)
 }
 
 /// Returns a caption that is true for any part of the run. Uses the scenario's title only if there are no
@@ -213,12 +213,12 @@ fn at_cursor(session: &Session, shown_us: u64, max_stops: usize) -> Result<Value
     let left_at_us = (shown_us > world.now() && world.ended().is_none()).then_some(shown_us);
     let link = link::try_encode(&Recording { cursor, left_at_us, ..session.recording() })?;
     let slide = json!({ "caption": default_caption(session), "link": link, "stops": [] });
-    Ok(Outline::try_of(&slide)?.ending_after(&slide, max_stops))
+    Ok(Outline::of(&slide)?.ending_after(&slide, max_stops))
 }
 
 /// Creates a slide that begins at the cursor and stops at the next few beats. `shown_us` is the time that the page
 /// displays.
-pub fn try_new(session: &Session, shown_us: u64) -> Result<Value, SlideError> {
+pub fn new(session: &Session, shown_us: u64) -> Result<Value, SlideError> {
     at_cursor(session, shown_us, MAX_INITIAL_STOPS)
 }
 
@@ -234,7 +234,7 @@ pub fn deck(slide: Value) -> Value {
 fn caption_suffixes(slide: &Value) -> Option<[String; 2]> {
     let recording = recording(slide).ok()?;
     let left_at_us = recording.left_at_us;
-    let session = Session::try_open(recording).ok()?;
+    let session = Session::open(recording).ok()?;
     let world = session.world();
     let at_us = (!world.network().manual()).then(|| left_at_us.unwrap_or(world.now()));
     Some([at_us, None].map(|at_us| words::slide_moment(at_us, world.events())))
@@ -285,7 +285,7 @@ pub fn arranged(deck: &Value, order: &[usize]) -> Value {
 
 /// Returns the slide with its beginning moved to `event`. Keeps the stops after that event, and updates a caption
 /// suffix that names the beginning.
-pub fn try_beginning_at(slide: &Value, event: u32) -> Result<Value, SlideError> {
+pub fn beginning_at(slide: &Value, event: u32) -> Result<Value, SlideError> {
     let recording = recording(slide)?;
     let old_beginning = recording.cursor.unwrap_or(0) as u32;
     let mut moved = slide.clone();
@@ -304,7 +304,7 @@ pub fn try_beginning_at(slide: &Value, event: u32) -> Result<Value, SlideError> 
         }
         stops.retain(|stop| StopFile::read(stop).event > event);
     });
-    let outline = Outline::try_of(&moved)?;
+    let outline = Outline::of(&moved)?;
     let kept = outline.stops(&moved);
     if kept.is_empty() {
         return Ok(outline.ending_after(&moved, MAX_INITIAL_STOPS));
@@ -329,7 +329,7 @@ pub fn title(entry: &Value) -> String {
     }
     let scenario = match run(entry) {
         Some(Run::Scenario(scenario)) => Some(*scenario),
-        Some(Run::Link(text)) => link::try_decode(&text).ok().map(|(recording, _)| recording.scenario),
+        Some(Run::Link(text)) => link::decode(&text).ok().map(|(recording, _)| recording.scenario),
         None => None,
     };
     match scenario {
@@ -340,15 +340,15 @@ pub fn title(entry: &Value) -> String {
 }
 
 /// Converts a deck entry that is only a scenario or a link to a captioned slide that begins at the same point.
-pub fn try_with_caption(entry: &Value) -> Result<Value, SlideError> {
+pub fn with_caption(entry: &Value) -> Result<Value, SlideError> {
     // Use a player only to find where the entry opens. Its view, clock and initial run are placeholders.
     let options = ViewOptions { columns: 1, details: None, top: 0, perspective: None };
     let mut player = Player::new(Session::try_new(consensus_views::setup::opening())?, options, || 0.0);
     match run(entry).ok_or(SlideError::InAnotherFile)? {
-        Run::Scenario(scenario) => player.try_start(&scenario)?,
+        Run::Scenario(scenario) => player.start(&scenario)?,
         Run::Link(text) => {
-            let (recording, _) = link::try_decode(&text)?;
-            player.try_open(recording)?
+            let (recording, _) = link::decode(&text)?;
+            player.open(recording)?
         }
     }
     player.begin_slide();
@@ -362,19 +362,4 @@ pub fn try_with_caption(entry: &Value) -> Result<Value, SlideError> {
     let text = candidates.into_iter().find(|text| (1..=Narration::TEXT_CHARS).contains(&text.chars().count()));
     SlideFile::edit(&mut slide, |slide| slide.text = text.map(str::to_owned));
     Ok(slide)
-}
-
-/// Like [`try_new`], but returns the error as text.
-pub fn new(session: &Session, shown_us: u64) -> Result<Value, String> {
-    try_new(session, shown_us).map_err(|error| error.to_string())
-}
-
-/// Like [`try_beginning_at`], but returns the error as text.
-pub fn beginning_at(slide: &Value, event: u32) -> Result<Value, String> {
-    try_beginning_at(slide, event).map_err(|error| error.to_string())
-}
-
-/// Like [`try_with_caption`], but returns the error as text.
-pub fn with_caption(entry: &Value) -> Result<Value, String> {
-    try_with_caption(entry).map_err(|error| error.to_string())
 }

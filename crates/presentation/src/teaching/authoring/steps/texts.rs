@@ -9,8 +9,6 @@ use serde_json::Value;
 
 /// The maximum number of words in the text of a lesson step.
 pub const MAX_WORDS: usize = 40;
-/// An earlier name of [`MAX_WORDS`].
-pub const MOST_WORDS: usize = MAX_WORDS;
 
 // The length limits of the file formats.
 const MAX_LESSON_TITLE_CHARS: usize = 60;
@@ -215,7 +213,7 @@ pub(crate) fn check_lesson(lesson: &Value) -> Result<(), ContentError> {
     if steps.is_empty() {
         return Err(ContentError::NoSteps);
     }
-    Lesson::try_from_json(&lesson.to_string()).map_err(ContentError::Document)?;
+    Lesson::from_json(&lesson.to_string()).map_err(ContentError::Document)?;
     Ok(())
 }
 

@@ -94,7 +94,7 @@ impl<'a> Continuation<'a> {
         }
         let until = json!({ "at_ms": self.opening.at_us.div_ceil(1000) + ms });
         let mut world = self.start().clone();
-        let is_reached = evaluation::run_until(Condition::try_from_json(&until.to_string(), 1).ok()?, &mut world);
+        let is_reached = evaluation::run_until(Condition::from_json(&until.to_string(), 1).ok()?, &mut world);
         if !is_reached || world.ended().is_some() {
             return None;
         }

@@ -41,7 +41,7 @@ pub struct Offer {
 impl Offer {
     /// Generates the steps for the cursor of `session`. `shown_us` is the time that the page displays. Fails if a
     /// script cannot reproduce the run.
-    pub fn try_at(session: &Session, shown_us: u64) -> Result<Offer, LessonStepError> {
+    pub fn at(session: &Session, shown_us: u64) -> Result<Offer, LessonStepError> {
         let (opening, realigned) = match Opening::of(session, shown_us) {
             Ok(opening) => (opening, None),
             Err(error) => {
@@ -154,7 +154,7 @@ fn verify(Candidate { ask, until, answers, reply }: Candidate, run: &Continuatio
 /// `expected` is the only right answer.
 fn play_and_grade(step: &Value, expected: &Answer, run: &Continuation<'_>) -> Option<World> {
     let lesson = json!({ "version": 1, "id": "a", "title": "A", "summary": "A", "minutes": 1, "steps": [step] });
-    let Exercise::Question(question) = Lesson::try_from_json(&lesson.to_string()).ok()?.steps.pop()?.exercise else {
+    let Exercise::Question(question) = Lesson::from_json(&lesson.to_string()).ok()?.steps.pop()?.exercise else {
         return None;
     };
     let mut world = run.start().clone();

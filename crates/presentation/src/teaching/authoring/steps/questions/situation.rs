@@ -53,7 +53,7 @@ fn describe_state(world: &World) -> Vec<String> {
     if !paused.is_empty() {
         sentences.push(format!("{} {} paused.", english::nodes(paused), english::are(paused)));
     }
-    if !world.network().whole() {
+    if !world.network().is_fully_connected() {
         sentences.push("Some links are cut.".to_owned());
     }
     let mut newest_first = world.trace().events.iter().rev().map(|event| event.kind);
