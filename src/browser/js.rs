@@ -16,10 +16,10 @@ mod table;
 pub mod workbench;
 
 use crate::browser::platform::checker::{self, Finding, Job, Question, Update};
-use consensus_engine::internal::trace::JsonLines;
 use consensus_engine::scenario::{Action, Condition, ENGINE, Scenario, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
+use consensus_engine::trace::JsonLines;
 use consensus_engine::{catalogue, input};
 use consensus_presentation::position::runs;
 use js_sys::{ArrayBuffer, Function, JSON, Object, Reflect, Uint8Array};

@@ -8,7 +8,7 @@
 use crate::error::PrefixError;
 use crate::output::notice;
 use anyhow::{Result, bail};
-use consensus_engine::internal::english::pluralize;
+use consensus_engine::english::pluralize;
 use consensus_engine::scenario::{Recording, bounds, library, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};

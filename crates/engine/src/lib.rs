@@ -38,9 +38,6 @@
 //! | try random scenarios, and minimise those that fail | [`swarm`] |
 //! | check a history from another system | [`properties::linearizable::check`] |
 //! | read lessons, and grade challenges | [`learning`] |
-//!
-//! The reference leaves out the modules that only the playground needs; `cargo doc --features internals` shows them
-//! too.
 
 // One recording must give one trace on every machine, so the engine uses no floating-point arithmetic.
 #![deny(clippy::float_arithmetic)]
@@ -56,84 +53,19 @@ pub use session::Session;
 
 #[doc(inline)]
 pub use {
+    consensus_audit as audit,
     consensus_checker::{checker, swarm},
-    consensus_protocols::{erased, fields, protocol, pseudocode},
-    consensus_simulation::{catalogue, properties, report, scenario, simulation},
+    consensus_protocols::{
+        erased, fields, fingerprint, persistent_map, persistent_vec, protocol, protocols, pseudocode,
+    },
+    consensus_simulation::{
+        catalogue, diagnosis, english, input, properties, replay, report, scenario, simulation, sorting, trace,
+    },
 };
 
+pub mod comparison;
+pub mod evaluation;
 pub mod learning;
 pub mod session;
 
 mod released;
-
-/// Internal API for the playground's other crates. It can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
-    pub use consensus_simulation::scenario::control::{Control, FixedDelay};
-    pub use consensus_simulation::simulation::step_failure::{StepError, StepFailure};
-    pub use consensus_simulation::sorting::CompactSort;
-    pub use consensus_simulation::{english, replay};
-
-    use consensus_protocols::protocol::ClientId;
-    use consensus_simulation::scenario::{Step, program};
-    use consensus_simulation::simulation::World;
-
-    /// Returns the script step whose failure ended the run, if any.
-    pub fn failed_step(world: &World) -> Option<&StepFailure> {
-        world.failed_step()
-    }
-
-    /// Returns whether an action can still change a run.
-    pub fn accepts_actions(world: &World) -> bool {
-        world.accepts_actions()
-    }
-
-    /// Appends a step to the script of a run in progress. If the step is later than all events so far, replaying the
-    /// extended script from the start gives the same run.
-    pub fn append_step(world: &mut World, step: Step) {
-        world.append_step(step);
-    }
-
-    /// Returns the display name of a client, such as "client b".
-    pub fn client_name(world: &World, client: ClientId) -> String {
-        world.client_name(client)
-    }
-
-    /// Returns the id of the protocol that a link or a scenario file names, without running any of that protocol's
-    /// code.
-    pub fn protocol_id(text: &str) -> Option<String> {
-        let recording = program::recording(text).ok()?;
-        recording["scenario"]["protocol"].as_str().map(str::to_owned)
-    }
-
-    pub mod audit {
-        pub use consensus_audit::*;
-    }
-
-    pub mod stall {
-        pub use consensus_simulation::diagnosis::stall::*;
-
-        /// Returns the cached experiments on the run of `session`.
-        pub fn watch(session: &crate::Session) -> std::cell::RefMut<'_, StallWatch> {
-            session.stall_watch.borrow_mut()
-        }
-    }
-
-    pub mod trace {
-        pub use consensus_simulation::trace::*;
-    }
-}
-
-// The modules below are released, but only the playground needs them. The feature `internals` shows them to
-// `cargo-semver-checks`, which skips hidden items.
-
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod comparison;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub mod evaluation;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
-pub use {
-    consensus_protocols::{fingerprint, persistent_map, persistent_vec, protocols},
-    consensus_simulation::{diagnosis, input},
-};

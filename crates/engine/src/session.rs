@@ -23,7 +23,7 @@ use consensus_simulation::report::Report;
 pub use consensus_simulation::report::{describe, describe_milestone};
 use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb};
 use consensus_simulation::simulation::{Adversary, Branch, Options, Timeline, World};
-use std::cell::RefCell;
+use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -31,7 +31,7 @@ use std::sync::Arc;
 #[derive(Clone)]
 pub struct Session {
     timeline: Timeline,
-    pub(crate) stall_watch: RefCell<StallWatch>,
+    stall_watch: RefCell<StallWatch>,
 }
 
 impl Session {
@@ -269,6 +269,11 @@ impl Session {
     /// cause by experiment, which takes longer.
     pub fn diagnosis(&self) -> Option<Diagnosis> {
         diagnose(self.world())
+    }
+
+    /// Returns the cached experiments on this run's stalls.
+    pub fn stall_watch(&self) -> RefMut<'_, StallWatch> {
+        self.stall_watch.borrow_mut()
     }
 
     /// Returns the status of the properties at the cursor.

@@ -35,7 +35,6 @@ pub fn open(session: &mut Session) {
 }
 
 /// Plays at most `max_events` events towards the scenario's opening time, and returns whether it is reached.
-#[doc(hidden)]
 pub fn advance_to_opening(session: &mut Session, max_events: u32) -> bool {
     let opens_at = session.scenario().opens_at_us.unwrap_or(0);
     if (0..max_events).all(|_| session.next_at().is_some_and(|next| next <= opens_at) && session.step()) {
@@ -64,7 +63,6 @@ pub fn introduce(headline: &mut Headline, session: &Session, displayed_time: u64
 }
 
 /// Works like [`introduce`], but lets the caller decide whether the hint is shown.
-#[doc(hidden)]
 pub fn introduce_with(headline: &mut Headline, session: &Session, show_hint: bool) {
     let scenario = session.scenario();
     if scenario.title.is_empty() || headline.broken.is_some() || !session.interventions().is_empty() {

@@ -15,7 +15,6 @@ pub mod compare;
 pub mod controls;
 pub mod glossary;
 pub mod map;
-#[doc(hidden)]
 pub mod network_panel;
 pub mod player;
 pub mod timeline;

@@ -17,32 +17,21 @@ mod error;
 mod paxos;
 mod player;
 mod position;
-mod raft;
+pub mod raft;
 mod text;
 
-/// Items for the playground's own crates and tests. They are not offered to programs, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::answer::*;
-    pub use crate::broadcast::Execution;
-    pub use crate::capture::CaptureError;
-    pub use crate::error::ScriptError;
-    pub use crate::position::*;
-    pub use crate::text::{Mistake, Reading};
+pub use answer::*;
+pub use broadcast::Execution;
+pub use capture::CaptureError;
+pub use error::ScriptError;
+pub use position::*;
+pub use text::{Mistake, Reading};
 
-    /// The histories of Raft, and their runs.
-    pub mod raft {
-        pub use crate::raft::can_occur;
-        pub use crate::raft::history::{Leadership, Log, common_prefix_len as shared, last_term_and_index as end};
-        pub use crate::raft::script::Script;
-    }
-
-    /// Analyses a position with the solver for its protocol.
-    pub fn answer(position: &Position, effort: Effort) -> Answer {
-        match position {
-            Position::Raft(logs) => crate::raft::answer(logs, effort),
-            Position::Paxos(acceptors) => crate::paxos::answer(acceptors, effort),
-            Position::Broadcast(diagram) => crate::broadcast::answer(diagram),
-        }
+/// Analyses a position with the solver for its protocol.
+pub fn answer(position: &Position, effort: Effort) -> Answer {
+    match position {
+        Position::Raft(logs) => raft::answer(logs, effort),
+        Position::Paxos(acceptors) => paxos::answer(acceptors, effort),
+        Position::Broadcast(diagram) => broadcast::answer(diagram),
     }
 }

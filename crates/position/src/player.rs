@@ -4,8 +4,7 @@
 //! Each step runs until its disk writes finish, and no further, so replaying the script gives the same run.
 
 use crate::error::ScriptError;
-use consensus_engine::internal::append_step;
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Count, Pattern, Scenario, Step, Verb, bounds};
 use consensus_engine::simulation::{EndReason, InFlight, Options, World};
@@ -158,7 +157,7 @@ impl Player {
     pub fn deliver_and_crash(&mut self, messages: MessageFilter, node: usize) -> Result<(), ScriptError> {
         let at_us = self.next_at_us.take();
         let verb = Verb::Deliver { pattern: self.pattern(messages), count: Count::All };
-        append_step(&mut self.world, Step { at_us, verb, optional: false });
+        self.world.append_step(Step { at_us, verb, optional: false });
         // A step whose time has already passed runs before all other events. Script times are whole milliseconds.
         self.next_at_us = at_us.or(Some(self.world.now() / US_PER_MS * US_PER_MS));
         self.play(Verb::Crash { node: node_id(node) }, self.in_flight(messages) + 1)
@@ -236,7 +235,7 @@ impl Player {
         let settles = verb == Verb::Settle;
         let world = &mut self.world;
         let target_events = world.events() + min_events as u32;
-        append_step(world, Step { at_us: self.next_at_us.take(), verb, optional: false });
+        world.append_step(Step { at_us: self.next_at_us.take(), verb, optional: false });
         // `Settle` lasts until the network is empty, and any other step until the script has finished.
         let is_under_way = |world: &World| if settles { world.in_flight().next().is_some() } else { world.scripted() };
         step_while(world, |world| world.events() < target_events || is_under_way(world) || is_busy(world));

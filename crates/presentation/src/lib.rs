@@ -44,21 +44,13 @@ pub use {
     consensus_player::{glossary, player, view},
 };
 
-#[doc(hidden)]
 pub mod forms;
-#[doc(hidden)]
 pub mod position;
 mod teaching;
 
-// These paths are released, so they keep working, but the documentation hides them. The feature `internals` shows them
-// to `cargo-semver-checks`, which skips hidden items.
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod scenarios;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod search;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod workbench;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub use {
     consensus_figures::spacetime,
     consensus_narration::{algorithm, details, events, headline},

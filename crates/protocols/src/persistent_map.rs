@@ -5,7 +5,6 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// The maximum number of entries in a chunk.
-#[doc(hidden)]
 pub const CHUNK_SIZE: usize = 64;
 
 type Chunk<K, V> = Arc<Vec<(K, V)>>;
@@ -160,7 +159,6 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
     }
 
     /// Returns the number of entries in each chunk.
-    #[doc(hidden)]
     pub fn chunk_sizes(&self) -> impl Iterator<Item = usize> {
         self.chunks.iter().map(|entries| entries.len())
     }

@@ -70,7 +70,6 @@ pub enum Encoding {
 }
 
 /// The first bytes of a gzip file.
-#[doc(hidden)]
 pub const GZIP: &[u8] = b"\x1F\x8B";
 
 /// A tar archive has this signature at [`TAR_SIGNATURE_OFFSET`].
@@ -148,7 +147,6 @@ pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), FileError> {
 }
 
 /// Returns whether a file that begins with `bytes` can be split into lines before it is decoded.
-#[doc(hidden)]
 pub fn has_plain_lines(bytes: &[u8]) -> bool {
     detect_utf_16(bytes).is_none() && !NON_TEXT_SIGNATURES.iter().any(|(signature, _)| bytes.starts_with(signature))
 }

@@ -336,7 +336,6 @@ pub const INCONCLUSIVE: &str = "inconclusive";
 const NOT_PROMISED: &str = "not promised";
 
 /// The status of a property that is violated.
-#[doc(hidden)]
 pub const VIOLATED: &str = "violated";
 
 /// Returns a property's status label, the event that decided it, and the explanation.

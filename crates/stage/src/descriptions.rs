@@ -13,7 +13,6 @@ pub const SEE_COMMIT: &str = "See how it was committed";
 pub const SEE_DELIVERY: &str = "See it in the diagram";
 
 /// Describes an entry in the log of `node`.
-#[doc(hidden)]
 pub fn entry(cell: &Cell, node: NodeId, overview: &Overview, protocol: &AnyProtocol) -> String {
     let index = cell.position;
     let name = match cell.text.chars().next() {
@@ -53,7 +52,6 @@ pub fn entry(cell: &Cell, node: NodeId, overview: &Overview, protocol: &AnyProto
 }
 
 /// Describes the band that covers `index` in a row, or returns `None` if there is none.
-#[doc(hidden)]
 pub fn band(overview: &Overview, row: (NodeId, usize), index: u64, problem: Problem) -> Option<String> {
     let (node, twin) = row;
     let mut parts = overview.segments.iter().zip(&overview.log(node, twin)?.fills);

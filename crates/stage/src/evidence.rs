@@ -107,7 +107,6 @@ impl Evidence {
     }
 
     /// Returns the epoch that a crashed node has on its disk.
-    #[doc(hidden)]
     pub fn epoch_on_disk(&self, node: &Node) -> Option<u64> {
         self.facts(node.id).iter().find_map(|fact| match fact {
             Fact::Epoch(epoch) if !node.up() => Some(*epoch),
@@ -151,7 +150,6 @@ impl Evidence {
     }
 
     /// Returns a footnote for the facts that do not fit beside their node, or `None` if there are none.
-    #[doc(hidden)]
     pub fn footnote(&self, node: NodeId, facts: &[Fact]) -> Option<String> {
         if facts.is_empty() {
             return None;

@@ -4,28 +4,20 @@
 //! This crate is internal and can change in any release. Use `consensus-presentation`, which re-exports its stable
 //! items.
 
-#[doc(hidden)]
 pub mod descriptions;
-#[doc(hidden)]
 pub mod detail;
-#[doc(hidden)]
 pub mod entry_key;
 pub mod evidence;
 pub mod inboxes;
 pub mod layout;
-#[doc(hidden)]
 pub mod links;
-#[doc(hidden)]
 pub mod log_labels;
 mod receiver;
-#[doc(hidden)]
 pub mod scene;
 pub mod signs;
-#[doc(hidden)]
 pub mod topics;
 pub mod traffic;
 mod votes;
-#[doc(hidden)]
 pub mod waves;
 pub mod words;
 

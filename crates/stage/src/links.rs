@@ -1,6 +1,6 @@
 //! Reads the state of each direction of each link: cut, slow or lossy. This module is internal to the playground.
 
-use consensus_engine::internal::english::percent;
+use consensus_engine::english::percent;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Lateness, Model};
 use consensus_engine::simulation::World;

@@ -69,7 +69,6 @@ impl<'a> FrameState<'a> {
 
 /// A message that is drawn between its sender and its receiver.
 #[derive(Clone, Debug)]
-#[doc(hidden)]
 pub struct Moving {
     pub id: u32,
     /// Whether it is still in flight, so that its details can be opened.
@@ -150,9 +149,7 @@ pub(crate) struct Link {
 /// The messages of one frame.
 #[derive(Clone, Debug, Default)]
 pub struct Traffic {
-    #[doc(hidden)]
     pub inboxes: Inboxes,
-    #[doc(hidden)]
     pub moving: Vec<Moving>,
     /// The troubles of the moving messages, by ID.
     pub(crate) troubles: BTreeMap<u32, Trouble>,
@@ -167,7 +164,6 @@ pub struct Traffic {
     /// The links that a column with curved paths draws even while they carry nothing.
     pub(crate) links: Vec<Link>,
     /// The nodes that the beat is about.
-    #[doc(hidden)]
     pub highlighted: NodeSet,
     /// The message whose details are open.
     pub(crate) selected: Option<u32>,

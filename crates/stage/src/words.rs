@@ -47,12 +47,9 @@ pub const TOTAL_ORDER: &str =
 pub const EARLIER: &str = "Earlier ones are not shown.";
 pub const CRASHED: &str = "crashed";
 pub const RESTARTED: &str = "restarted";
-#[doc(hidden)]
 pub const NOT_A_MEMBER: &str = "not a member";
-#[doc(hidden)]
 pub const ARROW_KEYS: &str = "The up and down arrow keys move between the nodes, and E explains an entry.";
 /// The label of the switch that shows everything.
-#[doc(hidden)]
 pub const DETAILS: &str = "Details";
 pub const PAUSED: &str = "paused";
 pub const NOT_STARTED: &str = "not started";
@@ -110,7 +107,6 @@ pub fn confirmed(broken: &BrokenGuarantee, node: NodeId) -> Option<(String, Stri
 
 /// Returns the text that precedes the statement of a violated property. Too many Byzantine nodes break the assumptions
 /// of every protocol.
-#[doc(hidden)]
 pub fn promise(broken: &BrokenGuarantee, has_too_many_liars: bool) -> &'static str {
     if broken.outside.is_some() || has_too_many_liars { HOLDS_IN_MODEL } else { SHOULD_HOLD }
 }
@@ -135,7 +131,6 @@ pub(crate) fn caption(problem: Problem) -> Option<&'static str> {
 }
 
 /// Returns the text that follows "Committed" at a commit line.
-#[doc(hidden)]
 pub fn committed_extent(line: &Line, logs: &Logs) -> &'static str {
     let is_behind = logs.lines.iter().any(|other| other.after > line.after);
     if is_behind { MORE_ELSEWHERE } else { CONFIRMED.1 }
@@ -173,7 +168,6 @@ pub(crate) fn late_messages(count: usize) -> [String; 2] {
 }
 
 /// Says how many committed entries a log lacks.
-#[doc(hidden)]
 pub fn entries_behind(count: u64) -> String {
     format!("{count} behind")
 }
@@ -208,7 +202,6 @@ pub(crate) fn uncommitted_label(
 /// Returns the meaning of a message icon in the protocol's terminology. It is empty for a command, which needs no
 /// explanation. In a log or broadcast protocol with pending `work`, all nodes vote on commands, and `work` names those
 /// votes.
-#[doc(hidden)]
 pub fn sign(glyph: Glyph, problem: Problem, epoch_word: &str, work: Option<&OpenWork>) -> &'static str {
     let work = if problem == Problem::Consensus { None } else { work };
     match (glyph, epoch_word) {
@@ -237,7 +230,6 @@ pub fn sign(glyph: Glyph, problem: Problem, epoch_word: &str, work: Option<&Open
 }
 
 /// Formats the number that a sequencer has given a message.
-#[doc(hidden)]
 pub fn sequence_number(number: u64) -> String {
     format!("#{number}")
 }
@@ -502,7 +494,6 @@ pub fn status(node: &Node) -> String {
 
 /// Returns the status of a leader whose epoch is older than another leader's. Single-value consensus has proposers
 /// rather than leaders, so it uses a different word.
-#[doc(hidden)]
 pub fn outdated(problem: Problem) -> String {
     if problem == Problem::Consensus { "overtaken" } else { OLD_LEADER }.to_owned()
 }

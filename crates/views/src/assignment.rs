@@ -2,7 +2,6 @@
 
 /// A command that changes one variable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Assignment<'a> {
     pub name: &'a str,
     pub operator: char,

@@ -61,7 +61,6 @@ fn is_from_workload(command: Command) -> bool {
 }
 
 /// Returns the colour of a value by its name.
-#[doc(hidden)]
 pub fn of_text(text: &str) -> u8 {
     if let Some((_, colour)) = FIXED_COLOURS.iter().find(|(name, _)| *name == text) {
         return *colour;
@@ -111,7 +110,6 @@ pub fn name(command: Command, values: &Values) -> String {
 }
 
 /// Returns a value as text, in capitals if it is the numbered command of a client.
-#[doc(hidden)]
 pub fn operand(value: Value, values: &Values) -> String {
     let text = values.show(value);
     if matches!(values.op(value), Some(Op::Numbered { .. })) { text.to_ascii_uppercase() } else { text }
@@ -140,7 +138,6 @@ impl<'a> Names<'a> {
     }
 
     /// Returns the label of a command, using colour 0 if the command has no colour.
-    #[doc(hidden)]
     pub fn label(&self, command: Command) -> Label {
         let (text, colour) = self.of(command);
         Label { text, colour: colour.unwrap_or(0) }

@@ -1,10 +1,9 @@
 //! Formats numbers, durations, node names and lists for use in English sentences.
 
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_engine::protocol::NodeSet;
 
 /// The name shown for a log entry that has no command.
-#[doc(hidden)]
 pub const NO_OP: &str = "no-op";
 
 /// Formats microseconds as seconds with three digits after the point.
@@ -49,7 +48,6 @@ pub fn upper(text: &str) -> String {
 
 /// Quotes a value, so that it is not capitalised at the start of a sentence. Values that consist of capitals and
 /// digits, such as "B2", need no quotes.
-#[doc(hidden)]
 pub fn quoted(name: String) -> String {
     let is_plain = name.chars().all(|character| character.is_ascii_uppercase() || character.is_ascii_digit());
     if is_plain && !name.is_empty() { name } else { format!("“{name}”") }
@@ -77,7 +75,6 @@ pub fn joined(items: &[String]) -> String {
 }
 
 /// Returns ever shorter versions of a comma-separated list: "a, b, c", "a, b, …", "a, …".
-#[doc(hidden)]
 pub fn shortened_lists(items: &[&str]) -> Vec<String> {
     let truncated = |count: usize| items[..count].join(", ") + if count < items.len() { ", …" } else { "" };
     (1..=items.len()).rev().map(truncated).collect()

@@ -16,13 +16,11 @@ impl Point {
     }
 
     /// Interpolates linearly between `self` (at `fraction` 0) and `other` (at 1).
-    #[doc(hidden)]
     pub fn towards(self, other: Point, fraction: f64) -> Point {
         point(self.x + (other.x - self.x) * fraction, self.y + (other.y - self.y) * fraction)
     }
 }
 
-#[doc(hidden)]
 pub fn point(x: f64, y: f64) -> Point {
     Point { x, y }
 }
@@ -42,7 +40,6 @@ impl Rect {
     }
 
     /// Returns the rectangle with these edges.
-    #[doc(hidden)]
     pub fn from_edges(left: f64, top: f64, right: f64, bottom: f64) -> Rect {
         Rect::new(left, top, right - left, bottom - top)
     }
@@ -70,7 +67,6 @@ impl Rect {
     }
 
     /// Returns the rectangle with a margin on the left and on the right.
-    #[doc(hidden)]
     pub fn widened(self, margin: f64) -> Rect {
         Rect { x: self.x - margin, width: self.width + 2.0 * margin, ..self }
     }

@@ -3,19 +3,18 @@
 use crate::english::{lower, nodes};
 use crate::message_actions;
 use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::internal::Control;
-use consensus_engine::internal::stall;
+use consensus_engine::diagnosis::stall;
 use consensus_engine::protocol::known_settings::PRE_VOTE;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocol::{SettingValue, growing_timeouts};
 use consensus_engine::protocols::flooding;
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Model, Pattern, Scenario, Verb};
 use consensus_engine::simulation::World;
 
 /// The button that ends all partitions.
 pub const HEAL: &str = "Heal the network";
 /// The switch with which the visitor delivers each message and fires each timer.
-#[doc(hidden)]
 pub const TAKE_OVER: &str = "Take over";
 
 /// Returns the label for crashing the leader. `role` is the protocol's name for it, such as "primary".
@@ -38,14 +37,12 @@ pub fn change(diagnosis: &Diagnosis) -> String {
 }
 
 /// Returns the interventions of a stall's remedy.
-#[doc(hidden)]
 pub fn remedy_actions(diagnosis: &Diagnosis) -> Vec<Action> {
     let steps = diagnosis.change.iter().cloned().map(Action::Step);
     steps.chain(diagnosis.release.iter().map(|&id| Action::ReleaseMessage { id })).collect()
 }
 
 /// Returns one label for the interventions that end a stall. `verb` labels a single step.
-#[doc(hidden)]
 pub fn repair(actions: &[Action], verb: impl Fn(&Verb) -> String) -> String {
     let restarted = actions.iter().map(|action| match action {
         Action::Step(Verb::Restart { node, disk_lost: false }) => Some(*node),
@@ -74,7 +71,6 @@ pub fn repair(actions: &[Action], verb: impl Fn(&Verb) -> String) -> String {
 const RELEASE: &str = "Release it";
 
 /// Returns the label for the replay of a stalled run, given the settings that it changes.
-#[doc(hidden)]
 pub fn replay(settings: &[(&str, SettingValue)]) -> &'static str {
     match settings {
         [] => "Replay without loss",
@@ -86,7 +82,6 @@ pub fn replay(settings: &[(&str, SettingValue)]) -> &'static str {
 }
 
 /// Works like [`replay`], but recognises timeouts that only become random.
-#[doc(hidden)]
 pub fn replay_in(world: &World, settings: &[(&'static str, SettingValue)]) -> &'static str {
     if stall::varied_timeouts(world).is_some_and(|varied| varied == settings) {
         return "Replay with random timeouts";
@@ -95,7 +90,6 @@ pub fn replay_in(world: &World, settings: &[(&'static str, SettingValue)]) -> &'
 }
 
 /// Returns the label for a step in `scenario`. The asynchronous model has no GST, so nothing there is called stable.
-#[doc(hidden)]
 pub fn verb_in(scenario: &Scenario, step: &Verb) -> String {
     if scenario.network.model != Model::Asynchronous || !step.changes_stability() {
         return verb(step);
@@ -104,7 +98,6 @@ pub fn verb_in(scenario: &Scenario, step: &Verb) -> String {
 }
 
 /// Works like [`action`], with the labels of [`verb_in`].
-#[doc(hidden)]
 pub fn action_in(scenario: &Scenario, intervention: &Action) -> String {
     if let Action::Step(step) = intervention { verb_in(scenario, step) } else { action(intervention) }
 }

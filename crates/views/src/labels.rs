@@ -34,9 +34,7 @@ pub mod act {
 pub mod host {
     pub const OTHER_FILE: &str = "a frame shows one scenario, lesson or challenge, and no collection or saved progress";
     pub const BACK_TO_ITEM: &str = "Back to the original";
-    #[doc(hidden)]
     pub const BACK_TO_MAP: &str = "Back to the map";
-    #[doc(hidden)]
     pub const BEFORE_FIRST_FAULT: &str = "Start just before the first fault";
     pub const END_OF_LESSON: &str = "This is the end of the lesson.";
 
@@ -125,15 +123,12 @@ pub const ENDED: &str = "The run has ended. Step back to change it.";
 /// Shown when the browser cannot read a file.
 pub const NOT_READ: &str = "The file could not be read.";
 /// Shown when there is no earlier milestone, such as an election or a fault, to jump to.
-#[doc(hidden)]
 pub const NO_MARK: &str = "No important event comes before this one. Press Home to go to the start.";
 /// Shown when the search for the next milestone reaches its limit. The run stays where the search stopped.
-#[doc(hidden)]
 pub const NO_MARK_YET: &str = "No important event has happened for a long time. Press Space to play on.";
 /// Shown when a presenter steps forward on a slide, but nothing new follows soon.
 pub const NO_STOP_NEAR: &str = "Nothing new happens soon. Press Space to play on.";
 /// Shown when there is no further narrated step because the run is stalled.
-#[doc(hidden)]
 pub const STALLED: &str = "The run is stalled until you change it.";
 /// Shown on stepping forward at the end of the run.
 pub const AT_END: &str = "The run has ended. Step back to see it again.";

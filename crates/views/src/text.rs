@@ -81,18 +81,15 @@ pub fn truncated(text: &str, size: f64, is_bold: bool, max_width: f64) -> String
 
 /// A font size in fractional pixels, and a weight. Its methods call the functions of the same names.
 #[derive(Clone, Copy)]
-#[doc(hidden)]
 pub struct Style {
     size: f64,
     is_bold: bool,
 }
 
-#[doc(hidden)]
 pub fn regular(size: f64) -> Style {
     Style { size, is_bold: false }
 }
 
-#[doc(hidden)]
 pub fn bold(size: f64) -> Style {
     Style { size, is_bold: true }
 }

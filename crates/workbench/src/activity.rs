@@ -7,7 +7,6 @@ use crate::cluster::{LastCall, Nodes};
 use crate::command;
 use crate::names::truncated;
 use crate::reply::{Action, Outcome};
-use consensus_engine::internal::client_name;
 use consensus_engine::properties::Reply;
 use consensus_engine::protocol::{Effect, Fact, LogEntry, NodeId};
 use consensus_engine::simulation::{ClientOperation, World};
@@ -56,7 +55,7 @@ pub fn answers_to_reads(world: &World) -> Vec<String> {
     let answer = |operation: &ClientOperation| {
         let (_, event, Reply::Read(value)) = operation.answered? else { return None };
         let value = value.map_or("nothing".to_owned(), |value| world.values().show(value));
-        let client = client_name(world, operation.command.client);
+        let client = world.client_name(operation.command.client);
         (event + 1 == world.events()).then(|| format!("answers the read of {client} with {value}"))
     };
     world.clients().history().iter().filter_map(answer).collect()

@@ -5,10 +5,9 @@ use crate::cluster::{Nodes, broken_rule};
 use crate::goal::unmet_goal;
 use crate::progress::missing_progress;
 use crate::rules::AnyRule;
-use consensus_engine::checker::internal::Rule;
 use consensus_engine::erased::program::NO_FAILURE;
-use consensus_engine::internal::failed_step;
 use consensus_engine::properties::Status;
+use consensus_engine::properties::local_rules::Rule;
 use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
@@ -146,7 +145,7 @@ impl Attempt {
             EndReason::Unmet(_) => Some(self.new_finding(GOAL, unmet_goal(world)?)),
             // Report only the reason, because the index of the step means nothing to a student.
             EndReason::Refused(_) => {
-                Some(self.new_finding(SCRIPT, format!("The run cannot go on: {}", failed_step(world)?.reason)))
+                Some(self.new_finding(SCRIPT, format!("The run cannot go on: {}", world.failed_step()?.reason)))
             }
             _ => None,
         }

@@ -15,7 +15,7 @@ use crate::names::intern;
 use crate::reply::Outcome;
 use crate::rules::AnyRule;
 use crate::{interpreter, limits};
-use consensus_engine::checker::internal::{Observer, States};
+use consensus_engine::checker::{Observer, States};
 use consensus_engine::erased::cluster::{self, Cluster};
 use consensus_engine::erased::program::ProgramFailure;
 use consensus_engine::protocol::{

@@ -6,9 +6,10 @@
 use crate::limits;
 use crate::names::truncated;
 use crate::rules::{AnyRule, RunRule};
-use consensus_engine::checker::internal::{Observer, Rule};
+use consensus_engine::checker::Observer;
 use consensus_engine::erased::program::JAVASCRIPT;
 use consensus_engine::properties::Name::{self, *};
+use consensus_engine::properties::local_rules::Rule;
 use consensus_engine::protocol::{LivenessCondition, MessageKind, Problem, ProtocolInfo, Purpose, TimingModel};
 use consensus_engine::scenario::fields::{FieldError, Object, array, list, pick};
 use consensus_engine::scenario::json::Path;

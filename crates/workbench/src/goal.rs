@@ -3,9 +3,10 @@
 
 use crate::steps::count_steps;
 use consensus_engine::evaluation::{Evaluation, actual};
-use consensus_engine::internal::{StepError, StepFailure, failed_step};
 use consensus_engine::scenario::condition::Time;
 use consensus_engine::scenario::{Condition, Verb};
+use consensus_engine::simulation::step_failure::StepError;
+use consensus_engine::simulation::step_failure::StepFailure;
 use consensus_engine::simulation::{EndReason, World};
 
 /// Describes what an `expect` step required and what happened instead, if such a step has ended the run. The sentence
@@ -46,7 +47,7 @@ pub fn event_that_lost_goal(world: &World) -> Option<u32> {
 /// Returns the condition of the `expect` step that has ended the run, and the engine's reason.
 fn failed_expectation(world: &World) -> Option<(&Condition, &StepError)> {
     let EndReason::Unmet(_) = world.ended()? else { return None };
-    let StepFailure { step, reason } = failed_step(world)?;
+    let StepFailure { step, reason } = world.failed_step()?;
     let Verb::Expect { condition } = &world.scenario().script.get(*step)?.verb else { return None };
     Some((condition, reason))
 }

@@ -78,23 +78,16 @@ mod view;
 mod walks;
 
 pub use activity::{Activity, activity};
-#[doc(hidden)]
 pub use cluster::{broken_rule, shows_log};
 pub use error::{ExerciseError, LoadError, OpenError, PlanError};
 pub use exercise::Exercise;
 pub use goal::{event_that_lost_goal, unmet_goal};
 pub use interpreter::Interpreter;
 pub use program::{Loaded, allow, install, is_allowed, load};
-#[doc(hidden)]
 pub use progress::missing_progress;
 pub use stages::Scope;
-#[doc(hidden)]
 pub use steps::{count_steps, is_step};
 pub use trial::{Progress, Trial, TrialOptions, initial_recording};
 pub use verdict::{Failure, Stage, Verdict};
 
-/// Items for the playground's other crates. They are not part of the public API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::activity::answers_to_reads;
-}
+pub use crate::activity::answers_to_reads;

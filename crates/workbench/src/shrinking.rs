@@ -15,7 +15,7 @@ use crate::goal::first_violation;
 use crate::progress::deadline_ms;
 use crate::rules::AnyRule;
 use crate::schedule::{self, Player, Schedule};
-use consensus_engine::checker::internal::{Pass, Shrinker, halvings};
+use consensus_engine::checker::{Pass, Shrinker, halvings};
 use consensus_engine::scenario::{Condition, Recording, Scenario, Step, Stop, Verb};
 use consensus_engine::simulation::World;
 use consensus_engine::swarm::Minimizer;

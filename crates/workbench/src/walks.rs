@@ -6,7 +6,7 @@ use crate::description::Description;
 use crate::error::PlanError;
 use crate::rules::AnyRule;
 use consensus_engine::InputError;
-use consensus_engine::checker::internal::BuiltInRule;
+use consensus_engine::checker::BuiltInRule;
 use consensus_engine::checker::walks::{Outcome, Plan, Walks};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::scenario::fields::{FieldError, Object};

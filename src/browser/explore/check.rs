@@ -126,7 +126,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     let on_from_here = update.reform(move |event: Event| Inputs { from_here: dom::checked(&event), ..current });
     html! {
         <Dialog title={words::TITLE}>
-            <p id="check-subject"><b>{ words::internal::subject(scenario, state.has_run()) }</b></p>
+            <p id="check-subject"><b>{ words::subject(scenario, state.has_run()) }</b></p>
             <p class="soft">{ words::NOTE }</p>
             { input(words::CRASHES, "check-crashes", 0..=MAX_CRASHES, |inputs| &mut inputs.crashes) }
             { input(words::TIMEOUTS, "check-timeouts", 0..=MAX_TIMEOUTS, |inputs| &mut inputs.timeouts) }

@@ -18,10 +18,8 @@ use crate::route::Pane;
 use consensus_engine::comparison::ComparisonError;
 use consensus_engine::protocol::growing_timeouts;
 use consensus_narration::command;
-use consensus_player::compare::internal::{
-    headline, missed_fault, missed_faults, omitted_faults, row_order, run_conditions,
-};
 use consensus_player::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words};
+use consensus_player::compare::{headline, missed_fault, missed_faults, omitted_faults, row_order, run_conditions};
 use consensus_player::network_panel;
 use yew::prelude::*;
 

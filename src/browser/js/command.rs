@@ -5,7 +5,7 @@
 use super::options::Options;
 use super::workbench::{self, field, json_to_js};
 use super::{grade, js_error, table};
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_presentation::marks::{programs, report};
 use consensus_workbench::submission::{self, Submission};
 use js_sys::{Array, Function};

@@ -36,7 +36,7 @@ use consensus_presentation::homework::words as homework_words;
 use consensus_presentation::learning::course::{Attempt, Why};
 use consensus_presentation::learning::meter::{Meter, meters, play_hint, time};
 use consensus_presentation::learning::words;
-use consensus_presentation::record::internal::next_challenge;
+use consensus_presentation::record::progress::next_challenge;
 use consensus_views::interventions;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -254,7 +254,7 @@ fn next_challenge_button(cx: &AppContext, library: &CourseState, Attempt { chall
     let next = next_challenge(&learner::record(), &course.listed_challenges().collect::<Vec<_>>(), &challenge.id)?;
     let onclick = cx.on_with(Destination::Challenge(next.id.clone()), navigate);
     let class = if challenge.handout { "button second" } else { "button" };
-    let label = words::internal::next_challenge(&next.title);
+    let label = words::next_challenge(&next.title);
     Some(html! { <button type="button" {class} id="next-challenge" {onclick}>{ label }</button> })
 }
 

@@ -8,7 +8,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::run::Run;
 use consensus_narration::headline::Headline;
 use consensus_player::player::Player;
-use consensus_presentation::deck::internal::{Deck, Place, shows_own_words, under_title};
+use consensus_presentation::deck::{Deck, Place, shows_own_words, under_title};
 use consensus_presentation::deck::{Entry, words};
 use std::rc::Rc;
 use yew::prelude::*;

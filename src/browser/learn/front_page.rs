@@ -14,11 +14,11 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Page, Route};
+use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::internal::Slide;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_presentation::collection::Part;
-use consensus_presentation::deck::internal::{AnySlide, Deck};
+use consensus_presentation::deck::{AnySlide, Deck};
 use consensus_presentation::learning::words::DONE;
 use consensus_presentation::outline::words;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ pub fn page(cx: &AppContext, library: &CourseState, course: &Course) -> Html {
         <>
             <h1 class="course-title" lang={course.language.clone()}>{ &course.title }</h1>
             if let Some(cause) = &course.load_error {
-                <p class="dead-end" role="alert">{ words::internal::stored_copy(cause) }</p>
+                <p class="dead-end" role="alert">{ words::stored_copy(cause) }</p>
             }
             <div class="onward">
                 { lessons::continue_button(cx, course) }<span class="soft">{ progress }</span>

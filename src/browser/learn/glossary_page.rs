@@ -35,7 +35,7 @@ pub fn AllTerms(AllTermsProps { term, course }: &AllTermsProps) -> Html {
         }
         Some(html! { <section key={title}><h2>{ title }</h2><dl>{ for entries }</dl></section> })
     };
-    let sections: Vec<Html> = glossary::internal::chapters().into_iter().filter_map(section).collect();
+    let sections: Vec<Html> = glossary::chapters().into_iter().filter_map(section).collect();
     html! {
         <section class="lessons glossary">
             <h1>{ words::TITLE }</h1>

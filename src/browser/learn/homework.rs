@@ -96,9 +96,9 @@ fn ask_for_id(id_prompt: Option<&str>, begin: Callback<Student>) -> Html {
         <>
             <h1>{ words::PERSONAL }</h1>
             <p class="lead">
-                { id_prompt.is_none().then_some(words::internal::ADDRESS_NOTE) }{ " " }{ words::ID_NOTE }
+                { id_prompt.is_none().then_some(words::ADDRESS_NOTE) }{ " " }{ words::ID_NOTE }
             </p>
-            <Prompt id="student-id" label={words::internal::your_id(id_prompt)} content={Content::Code}
+            <Prompt id="student-id" label={words::your_id(id_prompt)} content={Content::Code}
                 initial={storage::read(ID_STORAGE_KEY).unwrap_or_default()} button={words::BEGIN} {validate}
                 {on_submit} />
         </>

@@ -29,9 +29,9 @@ use consensus_engine::learning::lesson::{Exercise, Practice, Task};
 use consensus_engine::learning::{Challenge, challenge};
 use consensus_engine::scenario::{Action, Step, Verb};
 use consensus_presentation::learning::course::pages;
-use consensus_presentation::learning::words::{self, internal as path_words};
+use consensus_presentation::learning::words;
 use consensus_presentation::practice::Kind;
-use consensus_presentation::record::internal::open_steps;
+use consensus_presentation::record::progress::open_steps;
 use consensus_presentation::scenarios::moment::first_sentence;
 use question::{moment_button, question_view, result_button};
 use std::rc::Rc;
@@ -72,7 +72,7 @@ pub fn Lesson(LessonProps { by_hand, notes }: &LessonProps) -> Html {
                 <Link class="link" to={Page::Lessons}>{ words::ALL }</Link>
             </p>
             if !unfinished_steps.is_empty() {
-                <p class="not-done">{ path_words::not_done(&unfinished_steps) }</p>
+                <p class="not-done">{ words::not_done(&unfinished_steps) }</p>
             }
             { exercise(cx, run, library, learn, progress, notes.dead_end.as_deref()) }
             if has_open_tasks(run, progress) {
@@ -150,7 +150,7 @@ fn controls(
                 { moment }
                 if let Some(step) = unfinished_steps.first() {
                     <button type="button" class="button" id="retry" onclick={go_to_step(cx, progress, *step)}>
-                        { path_words::retry_step(*step) }
+                        { words::retry_step(*step) }
                     </button>
                 }
                 if !is_next_secondary {
@@ -194,7 +194,7 @@ fn practice_link(cx: &AppContext, progress: &LessonProgress) -> Option<Html> {
     let kind = Kind::find(kind)?;
     let cx = cx.clone();
     let onclick = move |_| open_practice(&cx, kind, seed);
-    Some(html! { <button type="button" class="link" id="practise" {onclick}>{ path_words::PRACTISE }</button> })
+    Some(html! { <button type="button" class="link" id="practise" {onclick}>{ words::PRACTISE }</button> })
 }
 
 fn next_button(cx: &AppContext, progress: &LessonProgress, finished: bool, class: &'static str) -> Html {

@@ -18,9 +18,9 @@ use crate::browser::widgets::filter;
 use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Filter, Page};
 use consensus_engine::learning::{Challenge, Lesson, class};
-use consensus_presentation::homework::words::internal::CHANGED_SINCE;
-use consensus_presentation::learning::words::{self, internal as path_words};
-use consensus_presentation::record::internal::{next_lesson, to_retry};
+use consensus_presentation::homework::words::CHANGED_SINCE;
+use consensus_presentation::learning::words;
+use consensus_presentation::record::progress::{next_lesson, to_retry};
 use consensus_presentation::{record, topics};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -66,25 +66,25 @@ pub fn lessons(cx: &AppContext, course: &Course) -> Html {
         || course.all_lessons().skip(core.len()).any(is_started);
     html! {
         <>
-            <h1>{ path_words::CORE_PATH }</h1>
-            <p class="lead">{ path_words::length(core.len(), minutes) }{ " " }{ words::NOTE }</p>
+            <h1>{ words::CORE_PATH }</h1>
+            <p class="lead">{ words::length(core.len(), minutes) }{ " " }{ words::NOTE }</p>
             <div class="onward">
                 { continue_button(cx, course) }
                 <span class="soft">
-                    { (finished_in_core > 0).then(|| path_words::done(finished_in_core, core.len())) }
+                    { (finished_in_core > 0).then(|| words::done(finished_in_core, core.len())) }
                 </span>
                 if finished_in_core == core.len() {
-                    <Link class="link" to={Page::Remember}>{ path_words::REVISE }</Link>
-                    <Link class="link" to={Page::Test}>{ path_words::TEST }</Link>
+                    <Link class="link" to={Page::Remember}>{ words::REVISE }</Link>
+                    <Link class="link" to={Page::Test}>{ words::TEST }</Link>
                 }
                 if address::is_hosted() && !address::embedded() {
-                    <a class="link" href="notes/">{ path_words::CHAPTER }</a>
+                    <a class="link" href="notes/">{ words::CHAPTER }</a>
                 }
             </div>
             <div class="map core-path">{ lists.next() }</div>
             <details class="deeper" open={is_expanded}>
                 <summary>
-                    { path_words::DEEPER }{ " " }<span class="soft">{ path_words::more(total - core.len()) }</span>
+                    { words::DEEPER }{ " " }<span class="soft">{ words::more(total - core.len()) }</span>
                 </summary>
                 <div class="map">{ for course.lessons.iter().skip(1).zip(lists).map(group) }</div>
                 <p class="soft">{ words::progress([finished, total], [solved, course.listed_challenges().count()]) }</p>
@@ -110,7 +110,7 @@ pub(super) fn continue_button(cx: &AppContext, course: &Course) -> Option<Html> 
         None => {
             let next = next_lesson(&progress, &course.lessons)?;
             match to_retry(&progress, next).first() {
-                Some(step) => (next, *step, path_words::retry_lesson(&next.title)),
+                Some(step) => (next, *step, words::retry_lesson(&next.title)),
                 None => {
                     let is_first = Rc::ptr_eq(next, course.all_lessons().next()?);
                     (next, 0, words::next_lesson(&next.title, is_first))
@@ -148,7 +148,7 @@ pub(super) fn lesson_lists(cx: &AppContext, course: &Course) -> Vec<Html> {
                         } else if let Some(step) = stopped_at {
                             <small>{ record::words::stopped_at(lesson, step) }</small>
                         } else if !steps_to_retry.is_empty() {
-                            <small>{ path_words::not_done(&steps_to_retry) }</small>
+                            <small>{ words::not_done(&steps_to_retry) }</small>
                         }
                     </span>
                 </button>

@@ -3,7 +3,7 @@
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::beats;
 use crate::browser::widgets::glossary::Explained;
-use consensus_engine::learning::internal::{Definition, PlainSlide};
+use consensus_engine::learning::{Definition, PlainSlide};
 use yew::prelude::*;
 
 /// Renders the slide for presenting. Its navigation buttons are in the same location as on a simulation slide.

@@ -10,7 +10,7 @@ use crate::browser::platform::dom;
 use crate::browser::platform::storage::use_storage;
 use crate::browser::widgets::link::Link;
 use crate::route::Destination;
-use consensus_presentation::record::internal::{posed, ranked, start_test};
+use consensus_presentation::record::progress::{posed, ranked, start_test};
 use consensus_presentation::record::{Item, Record, Test, Weakness, words};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -28,7 +28,7 @@ use consensus_engine::learning::lesson::{Answer, Feedback};
 use consensus_engine::learning::{Challenge, Lesson};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{link, program};
-use consensus_player::player::internal::BeatBookmark;
+use consensus_player::player::BeatBookmark;
 use consensus_player::player::{Player, SPEEDS};
 use consensus_presentation::learning::course::{Attempt, Why, pages};
 use consensus_presentation::learning::help::Helped;

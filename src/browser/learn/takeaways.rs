@@ -6,7 +6,7 @@ use crate::browser::widgets::glossary::Explained;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::Takeaway;
 use consensus_presentation::learning::subject;
-use consensus_presentation::learning::words::{self, internal as path_words};
+use consensus_presentation::learning::words;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -68,12 +68,12 @@ pub fn page(course: &Course) -> Html {
     html! {
         <div class="remember">
             <h1>{ words::REMEMBER }</h1>
-            <p class="lead">{ &course.title }<span class="of-one-page">{ path_words::ONE_PAGE }</span></p>
+            <p class="lead">{ &course.title }<span class="of-one-page">{ words::ONE_PAGE }</span></p>
             <div class="aids"><button type="button" class="button" onclick={print}>{ words::PRINT }</button></div>
             if courses::is_custom() {
                 { full_summary }
             } else {
-                <details><summary>{ path_words::LONG_SUMMARY }</summary>{ full_summary }</details>
+                <details><summary>{ words::LONG_SUMMARY }</summary>{ full_summary }</details>
                 <div class="sheet one-page">
                     { for core_path(course).iter().map(|lesson| takeaways(lesson, None, false)) }
                 </div>

@@ -14,7 +14,7 @@ use consensus_engine::scenario::Recording;
 use consensus_player::clients::history_file::JudgedHistory;
 use consensus_player::player::Player;
 use consensus_player::view::View;
-use consensus_presentation::deck::internal::Place;
+use consensus_presentation::deck::Place;
 use consensus_presentation::homework::{Sheet, Source};
 use consensus_presentation::learning::course::Attempt;
 use consensus_presentation::learning::subject;
@@ -62,7 +62,7 @@ pub enum Overlay {
     /// The confirmation that a lesson step or slide was added: the draft's key and the new item's index.
     Added(Key, usize),
     /// The theorem and the runs for one cell of the table of protocols and network models.
-    Square(consensus_player::map::internal::Square),
+    Square(consensus_player::map::Square),
     /// The figure export dialog for a *position*: a cluster state that the user has typed in.
     PositionFigure,
     /// The dialog that turns a position into a question for students.

@@ -16,7 +16,7 @@ use consensus_engine::learning::claim::{Claim, ClaimVerdict};
 use consensus_engine::properties::linearizable;
 use consensus_engine::scenario::program;
 use consensus_player::clients::history_file::JudgedHistory;
-use consensus_position::internal::{Answer, Effort, Position, answer};
+use consensus_position::{Answer, Effort, Position, answer};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use js_sys::Uint8Array;

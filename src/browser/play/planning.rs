@@ -2,7 +2,7 @@
 
 use crate::browser::platform::dom;
 use consensus_player::check::words;
-use consensus_player::player::internal::Planning;
+use consensus_player::player::Planning;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
 use std::rc::Rc;

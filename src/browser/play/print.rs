@@ -1,10 +1,10 @@
 //! Renders a simulation run as a static SVG figure for printing. Errors are messages for the user.
 
 use crate::browser::navigation::state::ScreenState;
-use consensus_figures::figure::internal::has_storyboard;
+use consensus_figures::figure::printing::has_storyboard;
 use consensus_figures::figure::{Figure, FigureError, Options, Request};
 use consensus_player::player::Player;
-use consensus_player::player::internal::outcome;
+use consensus_player::player::outcome;
 
 /// Renders the requested figure. If the visitor has chosen one node's perspective, it shows only what that node knows.
 pub fn figure(player: &Player, request: Request) -> Result<String, FigureError> {

@@ -23,7 +23,7 @@ use consensus_narration::details::{self, Details};
 use consensus_player::compare::Kind;
 use consensus_player::player::goal::{GOALS, Goal};
 use consensus_player::timeline;
-use consensus_position::internal::Position;
+use consensus_position::Position;
 use consensus_views::labels::dialog as words;
 use consensus_views::setup;
 use yew::prelude::*;

@@ -16,7 +16,7 @@ use crate::browser::widgets::copy_field::{answer_field, embed_snippets, link_fie
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::{Context, Destination, Page, Route};
 use consensus_player::network_panel::words::EMBED_CONTROLS;
-use consensus_player::player::internal::link_before_first_fault;
+use consensus_player::player::link_before_first_fault;
 use consensus_presentation::learning::words as learning_words;
 use consensus_views::labels::dialog as words;
 use consensus_views::labels::host::BEFORE_FIRST_FAULT;

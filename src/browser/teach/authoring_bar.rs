@@ -14,7 +14,7 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::link::Link;
 use crate::route::Page;
 use consensus_engine::session::Session;
-use consensus_presentation::authoring::internal::{Fields, Header};
+use consensus_presentation::authoring::{Fields, Header};
 use consensus_presentation::authoring::{Kind, challenge, words};
 use yew::prelude::*;
 use yewdux::use_store_value;

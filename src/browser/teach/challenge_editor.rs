@@ -21,9 +21,9 @@ use consensus_engine::learning::challenge::Solution;
 use consensus_engine::scenario::{Scenario, bounds};
 use consensus_presentation::authoring::Draft;
 use consensus_presentation::authoring::challenge::{self, GROUPS, Goal, Group, Proposal, Review, words};
-use consensus_presentation::authoring::internal::{ChallengeFile, Fields, Limits};
+use consensus_presentation::authoring::{ChallengeFile, Fields, Limits};
 use consensus_presentation::forms::number::NumberFormat;
-use consensus_presentation::homework::words::internal::ID_FIELD;
+use consensus_presentation::homework::words::ID_FIELD;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -246,7 +246,7 @@ fn solution(&EditContext { cx, key, draft }: &EditContext<'_>) -> Html {
         }
     };
     let moments = challenge::takeovers(&run, takeover);
-    let steps: Vec<String> = steps.iter().filter_map(|step| words::internal::step_in(step, &run.scenario)).collect();
+    let steps: Vec<String> = steps.iter().filter_map(|step| words::step_in(step, &run.scenario)).collect();
     let onchange = {
         let cx = cx.clone();
         move |event: Event| {

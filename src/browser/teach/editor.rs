@@ -53,7 +53,7 @@ fn header(cx: &AppContext, key: Key, draft: &Draft) -> Html {
             <h1>{ draft.title() }</h1>
             <p class="draft-tools">
                 <button type="button" class="button" id="hand-out" onclick={hand_out}>
-                    { outline::words::internal::HAND_OUT }
+                    { outline::words::HAND_OUT }
                 </button>
                 <button type="button" class="tool" id="undo-draft" aria-disabled={(!history.can_undo()).to_string()}
                     onclick={undo}>

@@ -139,14 +139,14 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     };
     let has_challenge = source.assignments.iter().any(|assignment| assignment.challenge().is_some());
     let pass_marks = source.assignments.iter().filter_map(|assignment| match assignment {
-        Assignment::Practice(set) => Some(words::internal::pass_mark(&set.title, set.pass, set.questions.len())),
+        Assignment::Practice(set) => Some(words::pass_mark(&set.title, set.pass, set.questions.len())),
         Assignment::Challenge(_) => None,
     });
     html! {
         <>
             <h1>{ words::READY }</h1>
             if let Some(SavedDraft { file_name: name, .. }) = &material.draft {
-                <p class="lead">{ outline::words::internal::own_copy_saved(name) }</p>
+                <p class="lead">{ outline::words::own_copy_saved(name) }</p>
             } else if has_challenge {
                 <p class="lead">{ words::STUDENTS_COPY }</p>
             }
@@ -171,7 +171,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
                 } else {
                     <p class="onward">
                         <button type="button" class="button" onclick={hand_out}>
-                            { outline::words::internal::SAVE_FOR_STUDENTS }
+                            { outline::words::SAVE_FOR_STUDENTS }
                         </button>
                         <b id="saved" role="status">{ &*status }</b>
                     </p>
@@ -181,7 +181,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
                 <p id="computable">{ words::CAN_BE_COMPUTED }</p>
             }
             if !is_single_item(material) {
-                <p class="remark">{ outline::words::internal::TITLE_KEEPS_PROGRESS }</p>
+                <p class="remark">{ outline::words::TITLE_KEEPS_PROGRESS }</p>
             }
             { for pass_marks.chain(copy.notices()).map(|notice| html! { <p class="remark">{ notice }</p> }) }
         </>
@@ -216,7 +216,7 @@ fn format_menu(material: &Rc<Material>, format: &UseStateHandle<HandoutFormat>, 
     };
     html! {
         <fieldset class="forms">
-            <legend>{ outline::words::internal::FORM }</legend>
+            <legend>{ outline::words::FORM }</legend>
             { for EXPORT_FORMATS.into_iter().filter(is_available).map(radio_button) }
         </fieldset>
     }
@@ -231,12 +231,12 @@ fn is_single_item(material: &Material) -> bool {
 fn format_note(format: HandoutFormat, material: &Material) -> Option<&'static str> {
     if format != HandoutFormat::Package {
         let has_several_tasks = material.source.assignments.len() > 1;
-        return has_several_tasks.then_some(outline::words::internal::LINK_PER_TASK);
+        return has_several_tasks.then_some(outline::words::LINK_PER_TASK);
     }
     let unsupported_in_scorm = [Part::Practice, Part::Exercise, Part::Deck];
     let has_unsupported = unsupported_in_scorm.iter().any(|part| !part.items(&material.file).is_empty());
     let is_collection = !is_single_item(material);
-    (has_unsupported && is_collection).then_some(outline::words::internal::PACKAGE_LACKS)
+    (has_unsupported && is_collection).then_some(outline::words::PACKAGE_LACKS)
 }
 
 #[derive(PartialEq, Properties)]

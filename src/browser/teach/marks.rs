@@ -68,7 +68,7 @@ pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
     // Warn unless the students' links clearly belong to the selected assignment.
     let mut warning = class.doubt(*assignment_index);
     if warning.is_none() && is_handout && table.has_claims() {
-        warning = Some(words::internal::NEEDS_OWN_COPY.to_owned());
+        warning = Some(words::NEEDS_OWN_COPY.to_owned());
     }
     html! {
         <>

@@ -5,7 +5,7 @@ use crate::browser::library::courses::Course;
 use crate::route::{Pane, Route};
 use consensus_engine::learning::deck::Run;
 use consensus_figures::figure::{self, Request};
-use consensus_presentation::deck::internal::{AnySlide, PrintedSlide, words};
+use consensus_presentation::deck::{AnySlide, PrintedSlide, words};
 use consensus_presentation::practice::{Kind, Question};
 use yew::prelude::*;
 

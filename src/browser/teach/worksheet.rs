@@ -104,7 +104,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
     let set_points = move |text| key.update(|decisions| decisions.points = Some(text));
     let set_deadline = move |event: InputEvent| key.update(|decisions| decisions.deadline = dom::value(&event));
     let checkboxes = policy_checkboxes(key, &policy, &marks, &outcomes, points.is_some());
-    let file_name = |kind| words::internal::file_name(assignment.title(), kind);
+    let file_name = |kind| words::file_name(assignment.title(), kind);
     let save_points = {
         let name = file_name("points");
         let (parsed, marks, policy) = (parsed.clone(), marks.clone(), policy.clone());
@@ -132,14 +132,14 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         student_row(assignment, row, &marks[index], is_undecided(index), points, outcome.and_then(points_explanation))
     };
     let undecided = (0..marks.len()).filter(|row| is_undecided(*row)).count();
-    let without_points = (points.is_some() && undecided > 0).then(|| words::internal::SOME_WITHOUT_POINTS.to_owned());
-    let remarks = [words::internal::ids_lacking(&marks), without_points, remark];
-    let headings = words::internal::headings(points.is_some()).map(|name| html! { <th scope="col">{ name }</th> });
+    let without_points = (points.is_some() && undecided > 0).then(|| words::SOME_WITHOUT_POINTS.to_owned());
+    let remarks = [words::ids_lacking(&marks), without_points, remark];
+    let headings = words::headings(points.is_some()).map(|name| html! { <th scope="col">{ name }</th> });
     html! {
         <>
-            <p class="lead" role="status">{ words::internal::totals(Some(table), &marks, undecided) }</p>
+            <p class="lead" role="status">{ words::totals(Some(table), &marks, undecided) }</p>
             if submissions.have_several_tasks {
-                <p id="several-tasks"><b>{ to_sentence(words::internal::SEVERAL_TASKS) }</b></p>
+                <p id="several-tasks"><b>{ to_sentence(words::SEVERAL_TASKS) }</b></p>
             }
             <div class="marking">
                 if worksheet.is_ok() {
@@ -148,7 +148,7 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
                 }
                 if submissions.have_times() {
                     <label>
-                        { words::internal::DEADLINE }{ " " }
+                        { words::DEADLINE }{ " " }
                         <input id="deadline" class="short" type="datetime-local"
                             value={deadline} oninput={set_deadline} />
                     </label>
@@ -190,7 +190,7 @@ fn policy_checkboxes(
                     policy.accepted.push(flag);
                 }
             });
-            checkboxes.push(checkbox(words::internal::accept(flag), policy.accepted.contains(&flag), onchange));
+            checkboxes.push(checkbox(words::accept(flag), policy.accepted.contains(&flag), onchange));
         }
     }
 
@@ -198,7 +198,7 @@ fn policy_checkboxes(
     let can_regrade = |row: &Outcome| !row.is_protected && row.given.is_some() && row.earned != row.own;
     if policy.regrade || outcomes.iter().any(can_regrade) {
         let onchange = policy_handler(key, |policy, event| policy.regrade = dom::checked(event));
-        checkboxes.push(checkbox(words::internal::REGRADE, policy.regrade, onchange));
+        checkboxes.push(checkbox(words::REGRADE, policy.regrade, onchange));
     }
     checkboxes
 }
@@ -217,13 +217,13 @@ fn points_explanation(outcome: Outcome) -> Option<String> {
     let Outcome { given: existing_grade, own: new_grade, saved: best_attempt_grade, earned, is_protected, .. } =
         outcome;
     if is_protected {
-        return Some(words::internal::PROTECTED.to_owned());
+        return Some(words::PROTECTED.to_owned());
     }
     if best_attempt_grade != new_grade {
-        return Some(words::internal::OTHER_ATTEMPT.to_owned());
+        return Some(words::OTHER_ATTEMPT.to_owned());
     }
     let is_replaced = new_grade != existing_grade;
-    words::internal::existing_grade(existing_grade?, earned, is_replaced)
+    words::existing_grade(existing_grade?, earned, is_replaced)
 }
 
 /// Renders a row's points or, if the lecturer has to decide, a menu to award or deny them.
@@ -237,7 +237,7 @@ fn points_cell(key: TableKey, row: usize, name: &str, outcome: Outcome, policy: 
         policy.decisions.extend(CHOICES[dom::selected_index(event)].map(|awards_points| (row, awards_points)));
     });
     let chosen = CHOICES.iter().position(|choice| *choice == policy.decision(row)).unwrap_or_default();
-    html! { <DecisionMenu label={words::internal::points_of(name)} {chosen} {onchange} /> }
+    html! { <DecisionMenu label={words::points_of(name)} {chosen} {onchange} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -252,7 +252,7 @@ fn DecisionMenu(DecisionMenuProps { label, chosen, onchange }: &DecisionMenuProp
     let node = dom::use_selected_index(*chosen);
     html! {
         <select ref={node} aria-label={label.clone()} {onchange}>
-            for choice in words::internal::YOUR_DECISION { <option>{ choice }</option> }
+            for choice in words::YOUR_DECISION { <option>{ choice }</option> }
         </select>
     }
 }
@@ -283,7 +283,7 @@ fn student_row(
                     <p class="soft">{ &row.id }</p>
                 }
             </th>
-            <td class="solved">{ words::internal::verdict(mark) }</td>
+            <td class="solved">{ words::verdict(mark) }</td>
             if let Some(points) = points {
                 <td class="points">{ points }</td>
             }

@@ -2,7 +2,7 @@
 
 use super::*;
 use consensus_audit::Report;
-use consensus_engine::internal::trace::JsonLines;
+use consensus_engine::trace::JsonLines;
 use consensus_engine::{Recording, Scenario, Session, swarm};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::library;

@@ -3,7 +3,7 @@
 
 use super::slides::{assert_fits, placed};
 use super::{assert_plain, svg_text};
-use consensus_position::internal::*;
+use consensus_position::*;
 use consensus_presentation::position::figure::{Sheet, Shows, sheet};
 use consensus_views::geometry::Rect;
 

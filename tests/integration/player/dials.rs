@@ -12,7 +12,7 @@ use consensus_player::network_panel::sweep::{Outcome, Sweep};
 use consensus_player::network_panel::{Failover, Turn, Unavailable, chart_words};
 use consensus_player::player::Player;
 use consensus_player::player::changes;
-use consensus_player::player::internal::{dials, end_drag, turn_dial};
+use consensus_player::player::{dials, end_drag, turn_dial};
 use consensus_views::network::Timing;
 use consensus_views::setup;
 use consensus_views::setup::Family;

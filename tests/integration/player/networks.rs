@@ -1,16 +1,16 @@
 //! Tests the page's three network models, and the map, which tabulates how each protocol behaves in each of them. What
 //! a run is said to show is checked against its trace.
 
-use consensus_engine::internal::Control;
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::protocols::registry;
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
 use consensus_player::compare::{self, Comparing, FaultChoice, Kind};
-use consensus_player::map::internal::{Column, Row, Verdict};
 use consensus_player::map::{Cell, LIMIT_US, Map, Point, SEEDS, words};
+use consensus_player::map::{Column, Row, Verdict};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
 use consensus_views::network::subjects::{is_about_clocks, is_about_delays};

@@ -2,7 +2,7 @@
 
 use consensus_engine::checker::adversary::plans;
 use consensus_engine::{Scenario, Session};
-use consensus_player::player::internal::Planning;
+use consensus_player::player::Planning;
 use std::cell::Cell;
 
 const EVENTS: u32 = 300;

@@ -6,13 +6,13 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action, Links, Model, Recording, Scenario, Verb, library};
 use consensus_engine::simulation::{EventKind, Random};
 use consensus_narration::headline::Try;
-use consensus_player::compare::{Comparing, FaultChoice, Kind, internal};
+use consensus_player::compare::{self, Comparing, FaultChoice, Kind};
 use consensus_player::controls::{repairs, timing_faults};
 use consensus_player::network_panel::chart::TimingChart;
 use consensus_player::network_panel::{Turn, set_growth};
 use consensus_player::player::Player;
 use consensus_player::player::changes;
-use consensus_player::player::internal::{begin_turn, dials};
+use consensus_player::player::{begin_turn, dials};
 use consensus_views::setup;
 use serde_json::json;
 use test_support::effort::TestEffort;
@@ -338,7 +338,7 @@ fn compare_shows_one_adversary_in_all_three_models() {
         set_growth(&mut recording.scenario, grows);
         let mut comparing = Comparing::new(recording, Kind::Networks).unwrap();
         while comparing.comparison.bars[2].still.is_empty() && comparing.advance(10_000) {}
-        let (title, _) = internal::headline(&comparing, Kind::Networks);
+        let (title, _) = compare::headline(&comparing, Kind::Networks);
         let expected = match id {
             "ben-or-log" => "runs without stalling in all three networks.",
             _ => {
@@ -351,8 +351,8 @@ fn compare_shows_one_adversary_in_all_three_models() {
             "{:?}",
             Vec::from_iter(comparing.comparison.bars.iter().map(|bar| &bar.gaps))
         );
-        assert_eq!(internal::conditions(&comparing, 0).contains("growing"), grows);
-        assert!(internal::conditions(&comparing, 1).contains("The network stabilises at "));
+        assert_eq!(compare::conditions(&comparing, 0).contains("growing"), grows);
+        assert!(compare::conditions(&comparing, 1).contains("The network stabilises at "));
     }
 }
 

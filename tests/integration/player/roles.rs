@@ -1,15 +1,15 @@
 //! Tests that replays and comparisons give each fault to nodes with the same roles, and each repair to the same nodes.
 
 use crate::controls::{choose_protocol, perform};
-use consensus_engine::internal::Control;
-use consensus_engine::internal::replay::FaultSchedule;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
+use consensus_engine::replay::FaultSchedule;
 use consensus_engine::scenario::condition::NodeState;
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, LEADER, Lateness, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, Random, World};
-use consensus_player::compare::{Comparing, FaultChoice, Kind, Reason, SEEDS, internal, words};
+use consensus_player::compare::{self, Comparing, FaultChoice, Kind, Reason, SEEDS, words};
 use consensus_player::player::{Player, changes};
 use consensus_views::english::short_seconds;
 use consensus_views::setup;
@@ -241,9 +241,7 @@ fn compare_repeats_loss_and_a_late_change_of_the_delays() {
     player.start(&scenario).unwrap();
     let comparing = Comparing::new(player.session().recording(), Kind::Protocols).unwrap();
     assert_eq!(comparing.comparison.span, 19_000_000);
-    assert!(
-        internal::conditions(&comparing, 0).contains("Messages lost: 30 %. Delays of 50 to 150 ms from 16.0 s on.")
-    );
+    assert!(compare::conditions(&comparing, 0).contains("Messages lost: 30 %. Delays of 50 to 150 ms from 16.0 s on."));
 }
 
 #[test]
@@ -254,7 +252,7 @@ fn compare_does_not_say_that_the_network_stabilises_before_its_adversary_starts(
                               {"at_ms": 2000, "do": "stabilize"}, {"at_ms": 5000, "do": "start-adversary"},
                               {"at_ms": 8000, "do": "stop-adversary"}]}"#;
     let comparing = Comparing::new(Recording::new(Scenario::try_from_json(text).unwrap()), Kind::Protocols).unwrap();
-    let conditions = internal::conditions(&comparing, 0);
+    let conditions = compare::conditions(&comparing, 0);
     assert!(conditions.contains("Timeout") && !conditions.contains("stabilises"), "{conditions}");
 }
 
@@ -324,7 +322,7 @@ fn compare_does_not_claim_the_same_faults_if_a_run_lacks_one() {
                    "script": [{"at_ms": 20, "do": "crash", "node": "leader"}]}"#;
     let comparing = compare(player_of(&Scenario::try_from_json(text).unwrap()).session().recording());
     // Raft has not elected a leader by then.
-    assert!(internal::headline(&comparing, Kind::Protocols).1.starts_with("Not every protocol gets the same faults."));
+    assert!(compare::headline(&comparing, Kind::Protocols).1.starts_with("Not every protocol gets the same faults."));
 }
 
 #[test]
@@ -340,7 +338,7 @@ fn compare_crashes_a_node_of_the_larger_side_even_before_that_has_a_leader() {
     for (index, bar) in comparing.comparison.bars.iter().enumerate() {
         if LOGS.contains(&bar.scenario.protocol.id) {
             assert!(comparing.stalls(index).last().unwrap().is_lasting, "{}", bar.scenario.protocol.id);
-            remarks.extend(internal::omitted_faults(&comparing, index));
+            remarks.extend(compare::omitted_faults(&comparing, index));
         }
     }
     assert_eq!(remarks[0], "Different here: the fault at 2.25 s hits a follower instead of the leader.");
@@ -416,7 +414,7 @@ fn compare_crashes_a_node_that_hears_the_same_twin_or_says_so() {
         for (index, bar) in comparing.comparison.bars.iter().enumerate() {
             let (_, world) = hits(Recording::new(Scenario::clone(&bar.scenario)), 3_100_000);
             let hears_second_twin = !world.byzantine_config().audiences[1].difference(world.up()).is_empty();
-            let remark = internal::omitted_faults(&comparing, index);
+            let remark = compare::omitted_faults(&comparing, index);
             let context = format!("n{node} at {at_ms} ms, {}: {remark:?}", bar.scenario.protocol.id);
             assert_eq!(hears_second_twin == (node > 1), remark.is_none(), "{context}");
             assert!(at_ms == 1000 || remark.is_none(), "{context}");
@@ -452,7 +450,7 @@ fn compare_states_long_pauses_in_a_solid_bar_and_does_not_hide_a_lost_quorum() {
         commits.push(comparing.comparison.span);
         let solid = commits.windows(2).filter(|pause| !bar.gaps.contains(&(pause[0], pause[1])));
         let longest_us = solid.map(|pause| pause[1] - pause[0]).max().unwrap_or(0);
-        let conditions = internal::conditions(&comparing, index);
+        let conditions = compare::conditions(&comparing, index);
         let is_stated = conditions.contains(&format!("pauses of up to {}", short_seconds(longest_us)));
         assert_eq!(is_stated, longest_us > 200_000, "{id}: {longest_us} µs: {conditions}");
         remarks += usize::from(is_stated);
@@ -466,7 +464,7 @@ fn compare_names_a_stabilisation_only_if_it_binds_the_adversary() {
     for (stop_ms, is_named) in [(4000, false), (6000, true)] {
         let recording =
             against_adversary("asynchronous", &format!(r#"{{"at_ms": {stop_ms}, "do": "stop-adversary"}}"#));
-        let conditions = internal::conditions(&Comparing::new(recording, Kind::Networks).unwrap(), 1);
+        let conditions = compare::conditions(&Comparing::new(recording, Kind::Networks).unwrap(), 1);
         assert_eq!(conditions.contains("stabilises at 5.0 s"), is_named, "{conditions}");
     }
 }
@@ -483,7 +481,7 @@ fn compare_counts_the_dots_whose_runs_skip_a_fault() {
     source.clients = comparing.comparison.bars[0].scenario.clients;
     let skips = |seed: &u64| hits(Recording::new(Scenario { seed: *seed, ..source.clone() }), 300_000).0.is_empty();
     let skipping = (2..=SEEDS).filter(skips).count();
-    let conditions = internal::conditions(&comparing, 0);
+    let conditions = compare::conditions(&comparing, 0);
     assert!(
         skipping > 0 && conditions.contains(&format!("in {skipping} of the other runs")),
         "{skipping}: {conditions}"

@@ -1,7 +1,7 @@
 //! Tests capturing the state of a run as a *position*, a cluster state that a user could also type.
 
 use consensus_engine::{Scenario, Session};
-use consensus_position::internal::*;
+use consensus_position::*;
 use serde_json::{Value, json};
 
 /// Returns the position at the end of a run under the manual scheduler.

@@ -1,7 +1,7 @@
 //! Fuzzes the parser with random *positions* (typed cluster states) in many notations, mixed with unrelated text. Each
 //! input must be parsed as the original position or rejected.
 
-use consensus_position::internal::Position;
+use consensus_position::Position;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;

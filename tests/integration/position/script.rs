@@ -4,8 +4,8 @@
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{EndReason, EventKind, Random, World};
 use consensus_engine::{Scenario, Session, Verb};
-use consensus_position::internal::raft::{Leadership, Script};
-use consensus_position::internal::{Entry, Leader, Logs, Panel, Position, Run, ScriptError, Server, Term};
+use consensus_position::raft::{history::Leadership, script::Script};
+use consensus_position::{Entry, Leader, Logs, Panel, Position, Run, ScriptError, Server, Term};
 use std::collections::BTreeSet;
 
 type Log = Vec<Term>;

@@ -1,6 +1,6 @@
 //! Tests the parser for *positions* (cluster states) on the kinds of text that users type and paste.
 
-use consensus_position::internal::*;
+use consensus_position::*;
 
 /// Parses `text`, and returns its standard notation with ` / ` between the lines, or the error message.
 fn normalise(text: &str) -> String {

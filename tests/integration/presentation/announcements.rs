@@ -1,14 +1,14 @@
 //! Plays every lesson step and slide as the page does, and tests that a screen reader announces each *beat* (narrated
 //! step) and each verdict exactly once.
 
+use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::internal::Slide;
 use consensus_engine::learning::lesson::{Answer, Answers, Exercise};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action, Condition, Verb, library, link};
 use consensus_engine::session::Session;
+use consensus_player::player::Announcer;
 use consensus_player::player::Player;
-use consensus_player::player::internal::Announcer;
 use consensus_player::view::ViewOptions;
 use consensus_presentation::learning::course::{Activity, LessonProgress};
 use consensus_presentation::learning::right_answer::RightAnswer;

@@ -1,7 +1,7 @@
 //! Tests the drawing of a broadcast diagram that a user has typed as send, receive and deliver events.
 
 use consensus_figures::drawing::{Form, Ink};
-use consensus_position::internal::{self, Diagram, Effort, Event, Position};
+use consensus_position::{Diagram, Effort, Event, Position};
 use consensus_presentation::position::diagram::{Picture, draw};
 use consensus_views::geometry::{Point, Rect};
 use test_support::random_diagrams;
@@ -34,7 +34,7 @@ fn random_diagrams_are_legible() {
                 _ => {}
             }
         }
-        let answer = internal::answer(&Position::Broadcast(diagram.clone()), Effort::Quick);
+        let answer = consensus_position::answer(&Position::Broadcast(diagram.clone()), Effort::Quick);
         let picture = draw(&diagram, Some(&answer), seed % 2 == 0);
         let boxes = Vec::from_iter(
             texts(&picture).into_iter().chain(events(&diagram, &picture).map(|(_, area)| ("a sign", area))),
@@ -86,7 +86,7 @@ fn arrows_seldom_pass_through_other_events() {
 fn only_an_answer_adds_marks_and_only_the_option_adds_clocks() {
     let answered = (0..)
         .map(random_diagrams::possible)
-        .map(|diagram| (internal::answer(&Position::Broadcast(diagram.clone()), Effort::Quick), diagram));
+        .map(|diagram| (consensus_position::answer(&Position::Broadcast(diagram.clone()), Effort::Quick), diagram));
     for (answer, diagram) in answered.filter(|(answer, _)| !answer.at_fault.is_empty()).take(5) {
         let (question, marked) = (draw(&diagram, None, false), draw(&diagram, Some(&answer), false));
         let rings = |picture: &Picture| {

@@ -332,7 +332,7 @@ fn marking_says_which_challenge_the_links_name() {
     let table = Table::read(format!("Ada,https://a.org/?challenge={}{link}", authored.id).as_bytes()).unwrap();
     let doubt = |offered: Option<Challenge>| Class::new(table.clone(), offered.into_iter().map(Into::into)).doubt(None);
     assert!(doubt(None).unwrap().contains("a challenge on Raft with 5 nodes, which this browser does not have"));
-    let stamped = consensus_engine::learning::internal::Stamp::of(&authored).solution(&link);
+    let stamped = consensus_engine::learning::Stamp::of(&authored).solution(&link);
     let stamped = Table::read(format!("Ada,https://a.org/?challenge={}{stamped}", authored.id).as_bytes()).unwrap();
     let other = Class::new(stamped, [Challenge { id: "other".to_owned(), ..authored.clone() }.into()].into_iter());
     assert_eq!(other.first_choice(), None, "another challenge with the same scenario must not be taken");

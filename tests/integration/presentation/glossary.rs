@@ -3,7 +3,7 @@
 use test_support::generated;
 
 use consensus_player::glossary::Entry;
-use consensus_player::glossary::internal::chapters;
+use consensus_player::glossary::chapters;
 use consensus_presentation::practice::KINDS;
 
 const PAGE: &str = "docs/glossary.md";

@@ -9,7 +9,7 @@ use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Request};
 use consensus_player::player::Player;
 use consensus_player::player::changes;
-use consensus_player::player::internal::{Caption, figure_headline, link_before_first_fault, outcome};
+use consensus_player::player::{Caption, figure_headline, link_before_first_fault, outcome};
 use consensus_player::view::ViewOptions;
 use consensus_views::protocols::broadcast::held_back;
 use consensus_views::setup;

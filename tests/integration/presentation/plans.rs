@@ -2,7 +2,7 @@
 
 use consensus_engine::learning::Collection;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::internal::{DeckEntry, DeckFile, PlainSlide, Slide};
+use consensus_engine::learning::{DeckEntry, DeckFile, PlainSlide, Slide};
 use consensus_engine::scenario::link;
 use consensus_engine::session::Session;
 use consensus_figures::figure::Request;
@@ -10,7 +10,7 @@ use consensus_narration::headline::Headline;
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
 use consensus_presentation::collection::Part;
-use consensus_presentation::deck::internal::{PrintedSlide, under_title};
+use consensus_presentation::deck::{PrintedSlide, under_title};
 use consensus_views::setup;
 use serde_json::{Value, json};
 use std::fs;

@@ -1,7 +1,7 @@
 //! Tests the editor for *positions* (cluster states typed as text): edits in its grid, and keeping the grid and the
 //! text in sync.
 
-use consensus_position::internal::{Effort, Kind, Position, answer};
+use consensus_position::{Effort, Kind, Position, answer};
 use consensus_presentation::position::choices::choices;
 use consensus_presentation::position::edit::{Edit, Spot};
 use consensus_presentation::position::editor::{Editor, KINDS};

@@ -3,7 +3,7 @@
 use consensus_engine::{Scenario, Session};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
-use consensus_position::internal::{Effort, Position, answer};
+use consensus_position::{Effort, Position, answer};
 
 #[test]
 fn playing_skips_the_wait_for_the_clients() {

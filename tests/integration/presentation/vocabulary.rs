@@ -69,7 +69,7 @@ fn each_variable_in_the_pseudocode_is_one_word() {
         let all = pseudocode.declarations();
         let variables = all.iter().filter(|declared| matches!(declared.kind, Declared::Durable | Declared::Volatile));
         for declared in variables {
-            let shown = consensus_narration::algorithm::internal::with_identifiers(protocol, declared.name());
+            let shown = consensus_narration::algorithm::with_identifiers(protocol, declared.name());
             assert!(!shown.contains(' '), "{}: {shown}", protocol.id);
         }
     }

@@ -6,7 +6,7 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Lateness, Links as LinkOrder, Model, Scenario, Verb, library};
 use consensus_player::network_panel::Turn;
 use consensus_player::player::Player;
-use consensus_player::player::internal::turn_dial;
+use consensus_player::player::turn_dial;
 use consensus_stage::detail::Detail;
 use consensus_stage::layout::{Board, Content, End, Flow, Lane, Layout, Room};
 use consensus_stage::links::{Delay, Links};

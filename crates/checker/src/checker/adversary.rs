@@ -15,7 +15,6 @@
 mod configuration;
 mod majorities;
 mod planner;
-#[doc(hidden)]
 pub mod plans;
 mod reach;
 mod simulator;

@@ -18,51 +18,37 @@
 //! [`walks`] takes random steps when there are too many states to search. `observer` checks single steps against local
 //! rules, such as "a committed entry is durable". `shrinker` is the shared loop that minimises failing cases.
 
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod adversary;
 pub mod answer;
-#[doc(hidden)]
 pub mod answer_report;
 mod batch;
 mod breadth;
 pub mod cluster;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod decision_rounds;
 mod depth;
 mod lineage;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod lookahead;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod minimize;
 pub mod model;
 mod observer;
 mod pages;
 mod queue;
 mod replay;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod request;
 mod results;
 pub mod search;
 pub(crate) mod shrinker;
 #[cfg(not(target_arch = "wasm32"))]
 mod threads;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod two_phase;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod valence;
 mod visited;
 pub mod walks;
 
 pub use model::{Model, ModelProperty, Path, PropertyKind, Steps};
+pub use observer::{Observer, States, Step};
 pub use replay::replay;
 pub use results::{Bounds, StopReason, StopWhen};
 pub use search::{Order, Progress, Search};
-
-/// Items shared with the workbench crate. They are not part of the public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::observer::{Observer, States, Step};
-    pub use super::shrinker::{Pass, Shrinker, halvings};
-    pub use super::walks::built_in_rule::BuiltInRule;
-    pub use consensus_simulation::properties::local_rules::{Acceptances, Act, Entry, Rule};
-}
+pub use shrinker::{Pass, Shrinker, halvings};
+pub use walks::built_in_rule::BuiltInRule;

@@ -8,7 +8,6 @@
 //! a majority down is not expected to commit anything.
 
 mod byzantine;
-#[doc(hidden)]
 pub mod faults;
 mod generate;
 mod membership;
@@ -169,7 +168,6 @@ fn correct_variant_also_stalls(scenario: &Scenario, property: &str) -> bool {
 }
 
 /// Returns whether a broken variant's scenario still violates `property` when it runs the correct protocol.
-#[doc(hidden)]
 pub fn correct_variant_fails(scenario: &Scenario, property: &str) -> bool {
     with_correct_variant(scenario).is_some_and(|correct| fails(&correct, property))
 }

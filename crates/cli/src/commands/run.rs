@@ -9,7 +9,7 @@ use crate::output::{notice, print, print_json};
 use crate::progress::StatusLine;
 use anyhow::{Result, bail};
 use consensus_engine::evaluation;
-use consensus_engine::internal::replay::FaultSchedule;
+use consensus_engine::replay::FaultSchedule;
 use consensus_engine::report::StreamedReport;
 use consensus_engine::scenario::{Condition, bounds};
 use consensus_engine::session::Session;

@@ -4,9 +4,9 @@ use crate::exit::Exit;
 use crate::input::{self, Source};
 use crate::output;
 use anyhow::{Result, bail};
-use consensus_engine::internal::trace::JsonLines;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EndReason;
+use consensus_engine::trace::JsonLines;
 
 /// Print every event of a run, with its messages and their fields, as JSON lines
 #[derive(clap::Args)]

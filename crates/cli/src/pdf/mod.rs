@@ -9,7 +9,7 @@ mod page;
 mod truetype;
 
 use anyhow::Result;
-use consensus_figures::figure::internal::{Document, Size, printable};
+use consensus_figures::figure::printing::{Document, Size, printable};
 use font::Font;
 use pdf_writer::{Filter, Name, Pdf, Rect, Ref, Stream, TextStr};
 use std::collections::BTreeSet;

@@ -2,7 +2,7 @@
 
 use super::font::Font;
 use consensus_figures::drawing::{Align, Form, Ink, Path, PathCommand, Shape, Style, Text};
-use consensus_figures::figure::internal::{self as figure, Document, FAINT, SHADE, printable};
+use consensus_figures::figure::printing::{self as figure, Document, FAINT, SHADE, printable};
 use consensus_views::geometry::{Point, Rect};
 use pdf_writer::{Content, Name, Str};
 

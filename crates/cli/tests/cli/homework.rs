@@ -3,7 +3,7 @@
 
 use super::*;
 use consensus_engine::learning::Challenge;
-use consensus_engine::learning::internal::Stamp;
+use consensus_engine::learning::Stamp;
 use consensus_engine::scenario::link;
 use consensus_presentation::homework::{Instances, Sheet, Student, id_key, instance, student_of};
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 
 use super::*;
 use consensus_engine::learning::Challenge;
-use consensus_engine::learning::internal::Stamp;
+use consensus_engine::learning::Stamp;
 
 const HEADING: &str = "\u{feff}Identifier,\"Full name\",\"Email address\",Status,Grade,\"Maximum grade\",\
     \"Last modified (submission)\",\"Online text\",\"Last modified (grade)\"\n";

@@ -38,7 +38,7 @@ fn the_link_gives_the_same_answer_and_stands_for_the_run() {
     assert_eq!(run_ok(&["link", &file("position-in-a-file.txt", &link)]).trim(), report["run"]);
     let session =
         Session::open(consensus_engine::scenario::link::decode(report["run"].as_str().unwrap()).unwrap().0).unwrap();
-    let reached = consensus_position::internal::Position::capture(session.world()).unwrap().to_string();
+    let reached = consensus_position::Position::capture(session.world()).unwrap().to_string();
     assert!(reached.starts_with("raft\nn0: 1 1 2\nn1: 1 1\nn2: 1\n"), "{reached}");
     assert_eq!(outcome(&["run", "--brief", report["remarks"][1]["run"].as_str().unwrap()]).0, 0);
     assert_eq!(run_err(&["run", "#position=1/2/3"]), "this position cannot occur, so it has no run");

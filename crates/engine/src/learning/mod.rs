@@ -19,45 +19,34 @@
 //! `docs/file-formats.md` describes the files. Each error is one sentence that begins with the path of the field.
 
 pub mod challenge;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod claim;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod class;
 pub mod collection;
 pub mod deck;
 pub mod document;
 mod error;
 pub mod grade;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod help;
 mod language;
 pub mod lesson;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod personal;
 pub mod practice;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod rescue;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod solution;
 mod stamp;
 mod twin;
 
-/// Internal API for the playground's other crates. It can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::deck::file::{DeckEntry, DeckFile, Slide};
-    pub use super::deck::plain::{Definition, PlainSlide};
-    pub use super::language::is_language_tag;
-    pub use super::stamp::Stamp;
-}
-
 pub use challenge::Challenge;
 pub use collection::Collection;
 pub use deck::Deck;
+pub use deck::file::{DeckEntry, DeckFile, Slide};
+pub use deck::plain::{Definition, PlainSlide};
 pub use document::Document;
 pub use error::{ClaimError, DocumentError, DocumentProblem, LessonError, LessonProblem, SolutionError};
 pub use grade::{Grade, Reason, grade};
+pub use language::is_language_tag;
 pub use lesson::Lesson;
+pub use stamp::Stamp;
 
 use consensus_simulation::scenario::fields::{FieldError, Object, array};
 use consensus_simulation::scenario::json::{Path, unsigned};

@@ -5,7 +5,7 @@
 
 use crate::learning::DocumentError;
 use crate::learning::deck::{Deck, Narration, Run, Slide, Stop};
-use crate::learning::internal::{self, DeckEntry, DeckFile};
+use crate::learning::{self, DeckEntry, DeckFile};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
 use consensus_simulation::scenario::fields::Object;
@@ -23,7 +23,6 @@ impl Deck {
     }
 }
 
-#[doc(hidden)]
 impl From<DeckFile> for Deck {
     fn from(DeckFile { title, entries }: DeckFile) -> Deck {
         let slide = |entry| match entry {
@@ -36,7 +35,7 @@ impl From<DeckFile> for Deck {
 }
 
 /// Returns the slide's run with the narration appended to its link, unless the link already carries it.
-fn embed_narration(internal::Slide { run, narration }: internal::Slide) -> Run {
+fn embed_narration(learning::Slide { run, narration }: learning::Slide) -> Run {
     match (&run, narration) {
         (Run::Link(link), Some(narration)) if run.narration().as_ref() != Some(&narration) => {
             Run::Link(format!("{link}{NARRATION_PARAMETER}{}", encode_narration(&narration)))

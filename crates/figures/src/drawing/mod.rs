@@ -70,17 +70,14 @@ pub struct Drawing {
 }
 
 impl Drawing {
-    #[doc(hidden)]
     pub fn add(&mut self, form: Form, style: Style) {
         self.shapes.push(Shape { form, style, whole_pixels: false });
     }
 
-    #[doc(hidden)]
     pub fn line(&mut self, from: Point, to: Point, stroke: Stroke) {
         self.add(Form::Line(from, to), Style::stroked(stroke));
     }
 
-    #[doc(hidden)]
     pub fn write(&mut self, text: Text, ink: Ink) {
         self.add(Form::Text(text), Style::filled(ink));
     }
@@ -98,7 +95,6 @@ impl Drawing {
     }
 
     /// Adds the shapes of `other` on top of this drawing, as one group whose coordinates are relative to `origin`.
-    #[doc(hidden)]
     pub fn append_group(&mut self, other: Drawing, origin: Point) {
         self.add(Form::Group(origin, other.shapes), Style::default());
     }

@@ -24,7 +24,6 @@ pub enum Ink {
 
 impl Ink {
     /// Returns the ink of a command. A command without a client has no colour, and is grey.
-    #[doc(hidden)]
     pub fn of_command(colour: Option<u8>) -> Ink {
         colour.map_or(Ink::Soft, Ink::Command)
     }
@@ -40,17 +39,14 @@ pub struct Stroke {
 }
 
 impl Stroke {
-    #[doc(hidden)]
     pub const fn solid(ink: Ink, width: f64) -> Stroke {
         Stroke { ink, width, dashes: &[] }
     }
 
-    #[doc(hidden)]
     pub const fn dashed(ink: Ink, width: f64) -> Stroke {
         Stroke { ink, width, dashes: &[5.0, 3.0] }
     }
 
-    #[doc(hidden)]
     pub const fn dotted(ink: Ink, width: f64) -> Stroke {
         Stroke { ink, width, dashes: &[2.0, 3.0] }
     }
@@ -70,35 +66,29 @@ pub struct Style {
 
 impl Style {
     /// Returns the style with this outline.
-    #[doc(hidden)]
     pub fn with_stroke(self, stroke: Stroke) -> Style {
         Style { stroke: Some(stroke), ..self }
     }
 
-    #[doc(hidden)]
     pub fn filled(ink: Ink) -> Style {
         Style { fill: Some(ink), ..Style::default() }
     }
 
-    #[doc(hidden)]
     pub fn stroked(stroke: Stroke) -> Style {
         Style { stroke: Some(stroke), ..Style::default() }
     }
 
     /// Returns the style of an outline that is filled with the background colour.
-    #[doc(hidden)]
     pub fn outlined(stroke: Stroke) -> Style {
         Style { stroke: Some(stroke), ..Style::filled(Ink::Paper) }
     }
 
     /// Returns [`Style::outlined`] with a solid line.
-    #[doc(hidden)]
     pub fn hollow(ink: Ink, width: f64) -> Style {
         Style::outlined(Stroke::solid(ink, width))
     }
 
     /// Returns the style of an outline that is filled with the pale variant of `fill`.
-    #[doc(hidden)]
     pub fn tinted(fill: Ink, stroke: Stroke) -> Style {
         Style { stroke: Some(stroke), pale: true, ..Style::filled(fill) }
     }

@@ -30,7 +30,6 @@ pub enum Align {
 
 impl Text {
     /// Creates a text that is vertically centred on `anchor`, and horizontally aligned to it according to `align`.
-    #[doc(hidden)]
     pub fn new(words: &str, anchor: Point, align: Align, font: Font) -> Text {
         let Font(size, bold) = font;
         let width = f64::from(font.width(words));

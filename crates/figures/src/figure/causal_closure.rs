@@ -13,9 +13,9 @@ use crate::spacetime::content::{Mark, MarkKind, Message};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::story;
 use crate::spacetime::transcript::Transcript;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
+use consensus_engine::sorting::CompactSort;
 use consensus_narration::beats::Beat;
 
 /// How far before an excerpt its causes are searched.

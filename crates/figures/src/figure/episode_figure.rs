@@ -9,13 +9,12 @@ use super::sheet::Sheet;
 use super::{Figure, Kind, spacetime, words};
 use crate::spacetime::columns::{Exchange, MAX_NODES};
 use crate::spacetime::episodes::Topic;
-use consensus_engine::internal::CompactSort;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::english::upper;
 
 const MAX_LISTED_EPISODES: usize = 8;
 
 /// Returns the names of the episodes up to the end of a figure.
-#[doc(hidden)]
 pub fn episode_names(figure: &Figure<'_>) -> Vec<String> {
     figure.episodes().all.iter().map(|episode| episode.name.clone()).collect()
 }
@@ -90,7 +89,6 @@ impl Figure<'_> {
     }
 
     /// Returns the advice without the list of other episodes, for a dialog that already has a menu of them.
-    #[doc(hidden)]
     pub fn advice_beside_menu(&self) -> String {
         let advice = self.advice().join(" ");
         let Some(selected) = self.episode() else { return advice };

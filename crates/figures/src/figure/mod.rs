@@ -51,32 +51,24 @@ mod episode_figure;
 mod error;
 mod excerpt;
 mod extent;
-#[doc(hidden)]
-pub mod internal;
 mod mermaid;
 mod options;
 mod palette;
-#[doc(hidden)]
 pub mod pixels;
+pub mod printing;
 mod rows;
 mod scenario_range;
-#[doc(hidden)]
 pub mod sheet;
-#[doc(hidden)]
 pub mod slide;
 mod spacetime;
-#[doc(hidden)]
 pub mod storyboard;
 mod storyboard_choice;
 mod stripes;
-#[doc(hidden)]
 pub mod svg;
-#[doc(hidden)]
 pub mod symbol;
 pub mod words;
 
 pub use beat_slides::{MAX_SLIDES, Slides};
-#[doc(hidden)]
 pub use episode_figure::episode_names;
 pub use error::FigureError;
 pub use options::{Options, WIDTH_MM};
@@ -152,7 +144,6 @@ pub struct Request {
 
 impl Request {
     /// Returns whether a time axis is ruled out as the default. Hardly any time passes under a manual scheduler.
-    #[doc(hidden)]
     pub fn steps_by_default(session: &Session) -> bool {
         session.scenario().network.scheduler == Scheduler::Manual
     }
@@ -173,7 +164,6 @@ pub struct Figure<'a> {
     request: Request,
     options: Options,
     /// Whether the figure names the rule that a deliberately broken protocol variant skips.
-    #[doc(hidden)]
     pub names_rule: bool,
     /// Whether the end in `request` is [that of the script](end_of_script), and not the author's choice.
     ends_with_script: bool,

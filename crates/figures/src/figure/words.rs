@@ -31,15 +31,12 @@ pub const AT: &str = "At";
 pub const UNIT: &str = "Unit";
 pub const UNITS: [&str; 2] = ["milliseconds", "events"];
 pub const AXIS: &str = "Axis";
-#[doc(hidden)]
 pub const TIME_AXIS: &str = "Time";
 /// The placeholder in the empty field for the beginning.
 pub const AUTOMATIC: &str = "automatic";
 /// The placeholder in the empty field for the end.
 pub const NOW: &str = "now";
-#[doc(hidden)]
 pub const AXES: [&str; 3] = [AUTOMATIC, "time", "steps"];
-#[doc(hidden)]
 pub const EPISODE: &str = "Episode";
 pub const WIDTH: &str = "Width, mm";
 pub const MESSAGES: &str = "Messages";
@@ -80,7 +77,6 @@ pub(super) const ENDS_WITH_SCRIPT: &str = "The figure ends with the script, beca
 pub(super) const ARROW_ORDER: &str = "Each arrow is drawn where its message arrived or was lost.";
 
 /// Returns the choices for the episode of a diagram: the default, and then each name with its number.
-#[doc(hidden)]
 pub fn episodes(names: &[String]) -> Vec<String> {
     let numbered = names.iter().zip(1..).map(|(name, number)| format!("{number}. {}", upper(name)));
     [AUTOMATIC.to_owned()].into_iter().chain(numbered).collect()

@@ -19,11 +19,11 @@ use super::milestones::Milestones;
 use super::transcript::Transcript;
 use super::{markers, words};
 use crate::drawing::{Drawing, line_height};
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Intervention, Scenario};
 use consensus_engine::session::{Cone, Session};
 use consensus_engine::simulation::{Trace, World};
+use consensus_engine::sorting::CompactSort;
 use consensus_narration::beats::{self, Beat, BeatClaim};
 use consensus_views::geometry::{Point, Rect, point};
 use consensus_views::text::Font;
@@ -175,7 +175,6 @@ pub struct SpacetimeDiagram {
 
 impl SpacetimeDiagram {
     /// Returns the diagram, and the event under the pointer.
-    #[doc(hidden)]
     pub fn draw(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
         if window.rounds {
             return self.draw_rounds(session, window);

@@ -11,7 +11,6 @@ use consensus_views::text::Font;
 use std::collections::BTreeSet;
 
 /// The line of a node while it is down.
-#[doc(hidden)]
 pub const DOWN: Stroke = Stroke { ink: Ink::Alarm, width: 1.6, dashes: &[1.6, 3.4] };
 /// The vertical line at a fault or repair.
 pub(crate) const FAULT: Stroke = Stroke { ink: Ink::Alarm, width: 1.1, dashes: &[9.0, 3.0, 2.0, 3.0] };
@@ -20,12 +19,10 @@ pub(crate) const CUT: Stroke = Stroke { ink: Ink::Alarm, width: 2.0, dashes: &[1
 /// The outline of the placeholder for omitted messages.
 pub(crate) const OMITTED: Stroke = Stroke::dotted(Ink::Text, 1.2);
 /// The vertical line at a safety violation.
-#[doc(hidden)]
 pub const VIOLATION: Stroke = Stroke::solid(Ink::Alarm, 2.2);
 /// The line of a node while it leads.
 pub(crate) const LEADS: Stroke = Stroke::solid(Ink::Soft, 5.0);
 /// The length of an arrow's head.
-#[doc(hidden)]
 pub const HEAD: f64 = 8.0;
 /// Half the height of the band of a causal past or future.
 pub(crate) const BAND: f64 = 6.0;
@@ -49,7 +46,6 @@ const LEGEND_LABEL_GAP: f64 = 5.0;
 
 /// A symbol or line style of the diagram. The legend lists them in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub enum Marker {
     /// The dot of an event with logical clocks. The next three show its causal relation to the selected event.
     Event,
@@ -310,7 +306,6 @@ pub(crate) fn rails(drawing: &mut Drawing, from: Point, to: Point) {
 }
 
 /// Draws the head of an arrow from `from` to `tip`.
-#[doc(hidden)]
 pub fn head(drawing: &mut Drawing, from: Point, tip: Point, ink: Ink, hollow: bool) {
     let length = from.distance(tip).max(MIN_ARROW_LENGTH);
     let (x, y) = ((from.x - tip.x) / length, (from.y - tip.y) / length);

@@ -10,7 +10,6 @@
 //! `layout` along an axis of time or events. `diagram` chooses what the web page shows, and `episodes` divides a run
 //! into parts that each fit one printed figure.
 
-#[doc(hidden)]
 pub mod axis;
 pub(crate) mod barrier;
 mod clock_view;
@@ -19,14 +18,11 @@ pub mod clocks;
 pub(crate) mod columns;
 pub mod commits;
 pub(crate) mod content;
-#[doc(hidden)]
 pub mod diagram;
 pub(crate) mod episodes;
-#[doc(hidden)]
 pub mod layout;
 pub mod leaderless;
 mod mark_text;
-#[doc(hidden)]
 pub mod markers;
 pub(crate) mod milestones;
 pub mod rounds;

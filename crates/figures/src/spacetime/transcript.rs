@@ -5,11 +5,11 @@
 use super::barrier::{Barrier, Partition};
 use super::content::{Mark, MarkKind, Message, Weight};
 use super::words;
-use consensus_engine::internal::trace::{TraceEvent, TraceMessage, Tracer};
 use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{Command, MessageKind, NodeId, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{Delivery, EventKind, MessageStatus, MilestoneKind, Trace, World};
+use consensus_engine::trace::{TraceEvent, TraceMessage, Tracer};
 use consensus_narration::beats::{self, Support, faces::Twin};
 use consensus_views::colour::{self, Label};
 use consensus_views::protocols::payload;

@@ -15,7 +15,6 @@ pub const LABEL: &str = "What each node has sent and received. The list of event
 pub const GST: &str = "on time from here";
 pub const BACK: &str = "Back to now";
 pub const FOLLOW: &str = "Follow the run";
-#[doc(hidden)]
 pub const STEPS: &str = "One step per event";
 pub const WHY: &str = "What led here?";
 pub const GO: &str = "Go there";
@@ -127,7 +126,6 @@ pub fn leads(node: NodeId) -> String {
     format!("{node} leads")
 }
 
-#[doc(hidden)]
 pub fn confirmed(count: usize) -> String {
     format!("{count} committed")
 }
@@ -165,7 +163,6 @@ pub fn down_for(duration_us: u64) -> String {
 }
 
 /// Returns the label for `count` heartbeats or other routine messages that are drawn as one.
-#[doc(hidden)]
 pub fn times(count: usize) -> String {
     format!("{count}×")
 }

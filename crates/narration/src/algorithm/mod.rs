@@ -12,18 +12,14 @@ pub mod words;
 pub use changes::Change;
 pub use preamble::{Section, preamble};
 
-/// Items for the page only, which are not part of the stable API.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::identifiers::with_identifiers;
-}
+pub use identifiers::with_identifiers;
 
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::pseudocode::{self, Part};
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::{self, Explanation, Session};
 use consensus_engine::simulation::World;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::state::names::name_commands;
 use consensus_views::state::origin::CORRECT;
 
@@ -275,13 +271,11 @@ pub fn last_handled(world: &World, node: Option<NodeId>) -> Option<u32> {
 }
 
 /// Returns the number of the last event before `end` in which a handler ran, at `node` if one is given.
-#[doc(hidden)]
 pub fn handled_before(world: &World, end: u32, node: Option<NodeId>) -> Option<u32> {
     (0..end).rev().take(MAX_SEARCHED_EVENTS).find(|number| handled_at(world, *number, node))
 }
 
 /// Returns whether a handler ran in event `number`, at `node` if one is given.
-#[doc(hidden)]
 pub fn handled_at(world: &World, number: u32, node: Option<NodeId>) -> bool {
     let event = world.trace().events.get(number as usize);
     event.is_some_and(|event| event.runs_handler() && node.is_none_or(|node| node == event.node))

@@ -2,9 +2,9 @@
 
 use super::claim::{BeatClaim, Support};
 use super::faces::Twin;
-use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
 use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, NodeId, NodeSet};
 use consensus_engine::simulation::{MessageRecord, MessageStatus};
+use consensus_engine::trace::{TraceEvent, TraceMessage};
 use consensus_views::english;
 use std::ops::Range;
 
@@ -34,7 +34,6 @@ pub struct Beat {
     /// beat.
     pub repeats: bool,
     /// Whether a lecturer's text replaces the explanation at the end of its sentence.
-    #[doc(hidden)]
     pub own_words: bool,
     /// The sentence without the remark "The stage shows only the messages …", or `None` if it has no such remark.
     pub(crate) diagram_sentence: Option<String>,
@@ -75,7 +74,6 @@ pub struct BeatMessage {
     pub label: String,
     /// If the sender is Byzantine and runs as two copies, the copy that sent the message.
     pub(crate) face: Option<Twin>,
-    #[doc(hidden)]
     pub fields: Fields,
 }
 

@@ -1,11 +1,10 @@
 //! Identifies the two copies of a Byzantine node. To equivocate, such a node runs the protocol twice, and each copy,
 //! called a twin or *face*, talks to a different set of honest nodes.
 
-use consensus_engine::internal::trace::TraceMessage;
+use consensus_engine::trace::TraceMessage;
 
 /// One of the two copies of a Byzantine node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[doc(hidden)]
 pub enum Twin {
     First,
     Second,

@@ -53,16 +53,13 @@ mod beat;
 mod claim;
 mod entry;
 mod epochs;
-#[doc(hidden)]
 pub mod faces;
 mod folds;
-#[doc(hidden)]
 pub mod headline;
 mod item;
 mod phrases;
 mod point;
 mod reader;
-#[doc(hidden)]
 pub mod reasons;
 mod selection;
 mod story;
@@ -71,9 +68,7 @@ pub mod words;
 
 pub use beat::{Beat, BeatMessage, Fate};
 pub use claim::{Answer, BeatClaim, Fault, Fold, Merit, Reason, Silence, Support, Tally, Vote};
-#[doc(hidden)]
 pub use phrases::part;
 pub use point::point;
-#[doc(hidden)]
 pub use story::Story;
 pub use story::between;

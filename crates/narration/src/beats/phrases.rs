@@ -50,7 +50,6 @@ pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
 }
 
 /// Returns the role of a kind of message, such as election request, reply or heartbeat.
-#[doc(hidden)]
 pub fn part(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> MessageRole {
     of(protocol, kind, purpose).part
 }

@@ -4,10 +4,10 @@
 use super::cost::{Cost, Meter};
 use super::input;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::internal::trace::Tracer;
 use consensus_engine::protocol::{Problem, TimingModel};
 use consensus_engine::scenario::{Model, Verb, default_scenario};
 use consensus_engine::session::Session;
+use consensus_engine::trace::Tracer;
 use consensus_views::setup::Family;
 
 /// The minimum and maximum cluster size that the chart offers.

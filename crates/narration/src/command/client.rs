@@ -42,7 +42,6 @@ pub struct Client {
     /// The time from its first request until the reply, or until now, µs.
     pub elapsed: u64,
     /// The answer, if the visitor has sent a read.
-    #[doc(hidden)]
     pub reading: Option<Reading>,
 }
 
@@ -117,13 +116,11 @@ impl Client {
     }
 
     /// Returns whether the client has waited unusually long, or for a node that has crashed.
-    #[doc(hidden)]
     pub fn is_held_up(&self) -> bool {
         self.reply.is_none() && (self.is_stranded || self.elapsed >= LONG_WAIT_US)
     }
 
     /// Returns whether the client has read a value that misses an acknowledged write.
-    #[doc(hidden)]
     pub fn has_stale_answer(&self) -> bool {
         self.reading.as_ref().is_some_and(|reading| reading.missed.is_some())
     }

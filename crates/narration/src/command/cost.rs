@@ -10,9 +10,9 @@
 //! four messages.
 
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
 use consensus_engine::protocol::{Command, Effect, MAX_NODES, NodeId, Purpose, TimerPurpose};
 use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind};
+use consensus_engine::trace::{TraceEvent, TraceMessage};
 use std::collections::BTreeMap;
 
 /// The cost of a command.

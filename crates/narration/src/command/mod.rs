@@ -15,7 +15,6 @@ pub mod client;
 pub mod cost;
 pub mod input;
 pub mod progress;
-#[doc(hidden)]
 pub mod reads;
 pub mod states;
 mod suggestions;
@@ -44,14 +43,12 @@ pub struct CommandView {
     /// The client to draw: the visitor until all commands are complete, or a scripted client whose node has crashed.
     pub client: Option<Client>,
     /// The clients of the workload. One that has sent nothing yet is `None`.
-    #[doc(hidden)]
     pub workload: Vec<Option<Client>>,
     /// The progress of the visitor's latest incomplete command, or of the one that has just completed.
     pub progress: Option<CommandProgress>,
     /// The client of that command, and the cost so far. They stay until the visitor changes the run again.
     pub cost: Option<(Client, Cost)>,
     /// Whether the visitor has got the answer to a read, and has not changed the run since.
-    #[doc(hidden)]
     pub has_answer: bool,
     /// The client and the progress of each command, the oldest first, if the visitor follows several.
     pub(crate) overlapping: Vec<(Client, CommandProgress)>,
@@ -59,7 +56,6 @@ pub struct CommandView {
 
 /// Builds each [`CommandView`] incrementally, keeping its work between frames.
 #[derive(Default)]
-#[doc(hidden)]
 pub struct CommandViewBuilder {
     applied: AppliedCommands,
     trackers: Vec<CommandTracker>,
@@ -123,7 +119,6 @@ impl CommandViewBuilder {
 
 /// A reason to pause for the visitor's commands.
 #[derive(Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Completion {
     AllCommands,
     /// A write has taken effect after one that was sent later.
@@ -143,14 +138,12 @@ fn in_focus<'a>(trackers: &'a [CommandTracker], world: &World) -> Option<&'a Com
 
 /// Returns whether the headline and the playback follow a command in this run. They do not for a JavaScript protocol,
 /// whose headline reports on its code, or under manual delivery, where the user sets the pace.
-#[doc(hidden)]
 pub fn is_followed(world: &World) -> bool {
     !is_javascript(world.scenario().protocol) && !world.network().manual()
 }
 
 /// Replaces the headline with the progress of the visitor's command. A headline about a violation is kept, and so is
 /// one about a stall while the command is incomplete.
-#[doc(hidden)]
 pub fn report_progress(headline: &mut Headline, view: &CommandView, world: &World) {
     let Some((progress, client)) = view.progress.as_ref().zip(view.client.as_ref()) else { return };
     if headline.broken.is_some() || (headline.stalled.is_some() && !progress.is_complete() && !view.has_answer) {

@@ -18,7 +18,6 @@ pub const HINT: &str = "x = 5, x + 1, x * 2, get x, or any text";
 pub const WITH_SPARE_NODE: &str = "Start a run that has it as a spare node";
 pub const SEND: &str = "Send";
 pub const SINGLE_DECISION: &str = "These nodes decide one value, and keep no log of commands.";
-#[doc(hidden)]
 pub const CLIENTS: &str = "clients";
 pub const STATE: &str = "state";
 pub const EMPTY: &str = "empty";
@@ -60,13 +59,11 @@ pub fn client(client: &Client) -> &'static str {
 }
 
 /// Returns the letter with which the commands of a workload's client begin.
-#[doc(hidden)]
 pub fn workload_client(id: ClientId) -> String {
     letters(id.0).to_uppercase()
 }
 
 /// Returns a client's command, and a tick for its reply or the length of a long wait.
-#[doc(hidden)]
 pub fn brief_exchange(client: &Client, is_narrow: bool) -> [String; 2] {
     let tenths = client.elapsed / 100_000;
     let time = if tenths < 100 { format!("{}.{} s", tenths / 10, tenths % 10) } else { format!("{} s", tenths / 10) };
@@ -98,7 +95,6 @@ fn answer(Reading { node, variable, value, missed }: &Reading, progress: &Comman
 }
 
 /// Works like [`brief_exchange`], but keeps only one of its two parts. A wait appears only if `shows_wait` is set.
-#[doc(hidden)]
 pub fn status_word(client: &Client, shows_wait: bool) -> [String; 2] {
     let is_narrow = true;
     let [command, state] = brief_exchange(client, is_narrow);
@@ -107,7 +103,6 @@ pub fn status_word(client: &Client, shows_wait: bool) -> [String; 2] {
 }
 
 /// Describes each client that the view knows, as in "Client A: A4 was answered."
-#[doc(hidden)]
 pub fn describe_clients(view: &CommandView) -> Vec<(ClientId, String)> {
     let describe = |name: &str, client: Option<&Client>| {
         let Some(client) = client else { return format!("{name} has sent nothing yet.") };

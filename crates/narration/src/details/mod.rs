@@ -1,6 +1,5 @@
 //! The contents of the side panels, which show details of a node, the messages in flight or the protocol's guarantees.
 
-#[doc(hidden)]
 pub mod arrival;
 pub mod message_words;
 pub mod messages;

@@ -2,11 +2,11 @@
 //! the protocol's fault and timing model that the run has broken.
 
 use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::properties::{Assumption, Property, Status};
 use consensus_engine::report;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{NoHonestQuorum, TooManyLiars, World};
+use consensus_engine::sorting::CompactSort;
 use consensus_views::claims::verdict::breach;
 use consensus_views::claims::{LiarClaim, Statement, Verdict};
 use consensus_views::network;

@@ -2,7 +2,9 @@
 
 pub use consensus_views::message_actions::*;
 
+use crate::details::properties::PropertyLine;
 use consensus_engine::properties::Name;
+use consensus_engine::protocol::Problem;
 use consensus_engine::protocol::{MessageKind, NodeId};
 use consensus_views::protocols::neutral;
 
@@ -47,7 +49,6 @@ pub const FAST: &str = "Remove the slowdown";
 pub const SKEW: &str = "Set its clock ahead by 200 ms";
 pub const WRITE: &str = "Write to it";
 pub const LINKS: &str = "Its links";
-#[doc(hidden)]
 pub const MORE_ACTIONS: &str = "Other actions, and its state";
 pub const SEE_AS: &str = "See only what it knows";
 pub const SEE_ALL: &str = "See everything again";
@@ -73,23 +74,15 @@ pub fn guarantee(name: &str) -> &str {
     if name == Name::P2c.text() { "Proposals respect earlier ballots (P2c)" } else { name }
 }
 
-/// Text for the web page. It is not part of the stable API.
-#[doc(hidden)]
-pub mod internal {
-    use crate::details::properties::PropertyLine;
-    use consensus_engine::properties::Name;
-    use consensus_engine::protocol::Problem;
-
-    /// Returns the status label of a property. If the protocol does not promise it, the label also says whether it has
-    /// held in this run.
-    pub fn status(line: &PropertyLine, problem: Problem) -> &'static str {
-        // A liveness property is checked only if the protocol promises it.
-        let is_checked = Name::of(line.name).is_some_and(|name| !name.liveness(problem));
-        match (line.status, line.event) {
-            ("not promised", Some(_)) => "violated in this run; not promised",
-            ("not promised", None) if is_checked => "holds so far; not promised",
-            (status, _) => status,
-        }
+/// Returns the status label of a property. If the protocol does not promise it, the label also says whether it has
+/// held in this run.
+pub fn status(line: &PropertyLine, problem: Problem) -> &'static str {
+    // A liveness property is checked only if the protocol promises it.
+    let is_checked = Name::of(line.name).is_some_and(|name| !name.liveness(problem));
+    match (line.status, line.event) {
+        ("not promised", Some(_)) => "violated in this run; not promised",
+        ("not promised", None) if is_checked => "holds so far; not promised",
+        (status, _) => status,
     }
 }
 

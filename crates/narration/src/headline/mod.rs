@@ -5,7 +5,6 @@
 //! form that tests can verify, and [`Headline::of`] renders them as text. The submodules handle each kind of run.
 
 mod ben_or;
-#[doc(hidden)]
 pub mod brief;
 mod broadcast;
 mod byzantine;
@@ -19,11 +18,9 @@ mod log;
 mod network;
 mod next_fault;
 mod paxos;
-#[doc(hidden)]
 pub mod program;
 mod stall;
 pub(crate) mod suggestion;
-#[doc(hidden)]
 pub mod summary;
 pub mod words;
 
@@ -32,8 +29,8 @@ pub use suggestion::{Suggestion, Try};
 pub use summary::Fact;
 
 use crate::details;
+use consensus_engine::diagnosis::stall::{Progress, Stall, is_beyond_experiments};
 use consensus_engine::diagnosis::{Cause, Diagnosis};
-use consensus_engine::internal::stall::{Progress, Stall, is_beyond_experiments, watch};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
@@ -147,7 +144,7 @@ impl Summary {
         if is_javascript {
             return program::summary(situation, picture);
         }
-        let stall = watch(session).stall(world, diagnosis);
+        let stall = session.stall_watch().stall(world, diagnosis);
         let diagnosis = diagnosis.filter(|diagnosis| is_beyond_experiments(world, diagnosis));
         network::without_refuted_gst(session.head(), ongoing(situation, logs, picture, stall, diagnosis))
     }

@@ -35,14 +35,12 @@ pub(crate) fn summary(situation: Situation<'_>, picture: &Picture) -> Summary {
 }
 
 /// Returns a sentence about the per-node rule that the program has violated, if any.
-#[doc(hidden)]
 pub fn breach(world: &World) -> Option<String> {
     let (_, description) = broken_rule(world)?;
     Some(description + ".")
 }
 
 /// Returns a sentence about the required progress that a finished run has failed to make, if any.
-#[doc(hidden)]
 pub fn missing_progress(world: &World) -> Option<String> {
     if world.ended().is_none() || world.failure().is_some() {
         return None;

@@ -2,7 +2,7 @@
 
 use super::words;
 use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::internal::stall::Repair;
+use consensus_engine::diagnosis::stall::Repair;
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
@@ -50,7 +50,6 @@ pub enum Try {
 }
 
 impl Suggestion {
-    #[doc(hidden)]
     pub fn new(label: impl Into<String>, what: Try) -> Suggestion {
         Suggestion { label: label.into(), what }
     }

@@ -4,7 +4,7 @@
 
 use super::faults::has_slowdown;
 use super::suggestion::Suggestion;
-use consensus_engine::internal::stall::Stall;
+use consensus_engine::diagnosis::stall::Stall;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
 use consensus_views::claims::Statement;

@@ -1,6 +1,10 @@
 //! The labels and messages of the model checker's dialog.
 
+use consensus_engine::checker::answer_report;
+use consensus_engine::scenario::Scenario;
+use consensus_narration::details::words::guarantee;
 use consensus_views::english::thousands;
+use consensus_views::english::upper;
 
 pub const TITLE: &str = "Check all runs within bounds";
 pub const NOTE: &str = "The model checker tries the orders of messages, timeouts and crashes within these bounds. Some rules \
@@ -33,32 +37,23 @@ pub const CANCEL: &str = "Cancel";
 pub const ROUNDS_COLUMNS: [&str; 3] = ["Round", "at random", "adversary"];
 pub const NOT_DECIDED: &str = "not decided";
 
-/// Text for the page only, which is not part of the stable API.
-#[doc(hidden)]
-pub mod internal {
-    use consensus_engine::checker::answer_report;
-    use consensus_engine::scenario::Scenario;
-    use consensus_narration::details::words::guarantee;
-    use consensus_views::english::upper;
+/// Says that a run of `scenario` violates `property`, under the name that the page gives that property.
+pub fn violation(property: &str, scenario: &Scenario) -> String {
+    sentence(&answer_report::violation(guarantee(property), scenario))
+}
 
-    /// Says that a run of `scenario` violates `property`, under the name that the page gives that property.
-    pub fn violation(property: &str, scenario: &Scenario) -> String {
-        sentence(&answer_report::violation(guarantee(property), scenario))
-    }
+/// Returns a verdict of the checker as a sentence.
+pub fn sentence(verdict: &str) -> String {
+    format!("{}.", upper(verdict))
+}
 
-    /// Returns a verdict of the checker as a sentence.
-    pub fn sentence(verdict: &str) -> String {
-        format!("{}.", upper(verdict))
-    }
-
-    /// Describes the protocol and cluster being checked. `is_shown` is set if that run is visible behind the dialog.
-    pub fn subject(scenario: &Scenario, is_shown: bool) -> String {
-        let variant = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant);
-        let variant = variant.map_or(String::new(), |variant| format!(" Broken variant: {}.", variant.title));
-        let nodes = consensus_views::english::count(scenario.nodes.into(), "node", "nodes");
-        let origin = if is_shown { "" } else { ", as set up under Play" };
-        format!("{} on {nodes}{origin}.{variant}", scenario.protocol.title)
-    }
+/// Describes the protocol and cluster being checked. `is_shown` is set if that run is visible behind the dialog.
+pub fn subject(scenario: &Scenario, is_shown: bool) -> String {
+    let variant = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant);
+    let variant = variant.map_or(String::new(), |variant| format!(" Broken variant: {}.", variant.title));
+    let nodes = consensus_views::english::count(scenario.nodes.into(), "node", "nodes");
+    let origin = if is_shown { "" } else { ", as set up under Play" };
+    format!("{} on {nodes}{origin}.{variant}", scenario.protocol.title)
 }
 
 /// Explains what went wrong in a counterexample. `why` is not capitalised, because it may start with a node's name.

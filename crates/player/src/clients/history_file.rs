@@ -9,10 +9,10 @@ use super::{
     words,
 };
 use consensus_engine::input::{self, FileError};
-use consensus_engine::internal::CompactSort;
 use consensus_engine::properties::linearizable::{
     self, Effect, History, HistoryError, Judge, Kind, Options, Record, Witness,
 };
+use consensus_engine::sorting::CompactSort;
 use consensus_views::english::upper;
 use indexmap::IndexSet;
 use serde_json::Value as Json;

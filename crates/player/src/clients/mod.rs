@@ -2,7 +2,6 @@
 //! is linearizable. The operations come from a simulated run or from a history file.
 
 pub mod history_file;
-#[doc(hidden)]
 pub mod incidents;
 mod judged;
 mod naming;

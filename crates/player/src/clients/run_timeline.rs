@@ -25,7 +25,6 @@ impl Clients {
     }
 
     /// Returns the result of [`Clients::of_run`], and the crashes and retries in the time that it shows.
-    #[doc(hidden)]
     pub fn with_incidents(
         session: &Session,
         now: u64,

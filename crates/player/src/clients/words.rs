@@ -29,9 +29,7 @@ pub const NOTHING: &str = "nothing";
 pub const CONFIRMED: &str = "completed";
 pub const FAILED: &str = "failed";
 pub const NO_ANSWER: &str = "no response: outcome unknown";
-#[doc(hidden)]
 pub const RETRY: &str = "timeout and retry";
-#[doc(hidden)]
 pub const CRASH: &str = "a crash, which the clients cannot see";
 
 /// An example history file that is not linearizable.
@@ -61,7 +59,6 @@ pub const EXPLAINING: &str = "The history is not linearizable. Searching for the
 pub const CANCEL: &str = "Cancel";
 
 /// Describes a crash or a retry.
-#[doc(hidden)]
 pub fn incident(incident: &Incident) -> String {
     match incident {
         Incident::Crash { node, .. } => format!("{node} crashes"),

@@ -4,9 +4,9 @@
 //! The engine calls Byzantine nodes *liars*. Each runs two copies of the protocol (*twins*), and every honest node
 //! hears only one of them. The setting `SECOND_FACE` lists the nodes that hear the second twin.
 
-use consensus_engine::internal::replay::FaultRoles;
 use consensus_engine::protocol::liars::{ByzantineConfig, FIRST_LIAR, LIE_FROM_MS, SECOND_FACE};
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_engine::replay::FaultRoles;
 use consensus_engine::scenario::condition::NodeState;
 use consensus_engine::scenario::{LEADER, Scenario, Verb};
 use consensus_engine::session::Session;

@@ -2,9 +2,9 @@
 //! comparison chart. Times are in µs.
 
 use super::{Comparison, Fault, NEVER, words};
-use consensus_engine::internal::Control;
-use consensus_engine::internal::replay::{FaultSchedule, with_nodes};
 use consensus_engine::protocol::NodeId;
+use consensus_engine::replay::{FaultSchedule, with_nodes};
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Network, Scenario, Step, Verb};
 use consensus_engine::simulation::{EventKind, World};
 use consensus_views::setup::steps_with_times;

@@ -17,80 +17,73 @@ pub use faults::Mark;
 pub use protocols::with_same_faults;
 pub use stalls::{Reason, Spell, Stall};
 
-/// Helpers for the web page. They are not part of the stable API.
-#[doc(hidden)]
-pub mod internal {
-    use super::{Comparing, Fault, Kind};
-    use consensus_engine::internal::CompactSort;
+pub use words::missed_fault;
 
-    pub use super::words::missed_fault;
+/// Returns the leader faults that a bar's run skipped, because it had no leader when they were due.
+pub fn missed_faults(comparing: &Comparing, bar: usize) -> Vec<Fault> {
+    comparing.missed.get(bar).cloned().unwrap_or_default()
+}
 
-    /// Returns the leader faults that a bar's run skipped, because it had no leader when they were due.
-    pub fn missed_faults(comparing: &Comparing, bar: usize) -> Vec<Fault> {
-        comparing.missed.get(bar).cloned().unwrap_or_default()
+/// Returns a bar's [`run_conditions`] and its [`omitted_faults`] as one text.
+pub fn conditions(comparing: &Comparing, bar: usize) -> String {
+    let omitted = omitted_faults(comparing, bar).unwrap_or_default();
+    format!("{} {omitted}", run_conditions(comparing, bar)).trim().to_owned()
+}
+
+/// Returns what a reader needs to judge a bar: its timeout, its network, a broken assumption, long pauses, and
+/// the other seeds whose faults differ.
+pub fn run_conditions(comparing: &Comparing, bar: usize) -> String {
+    let scenario = &comparing.comparison.bars[bar].scenario;
+    let network = words::network_conditions(scenario, faults::changed_delays(scenario));
+    let sentences = [
+        words::timeout(scenario),
+        (!network.is_empty()).then(|| network.join(" ")),
+        words::gst(&comparing.comparison, bar),
+        crate::network_panel::words::assumes_tcp(scenario),
+        words::long_pauses(comparing.max_pauses_us[bar]),
+        words::inexact_runs(comparing.inexact_runs[bar]),
+    ];
+    sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
+}
+
+/// Lists the faults that a bar's run lacks or changes, apart from its [`missed_faults`].
+pub fn omitted_faults(comparing: &Comparing, bar: usize) -> Option<String> {
+    crate::controls::omissions::describe(&comparing.comparison.bars[bar].scenario, comparing.omissions[bar].clone())
+}
+
+/// Returns a title and an explanation that summarise a comparison. They distinguish a permanent stall from one that
+/// is merely cut off by the end of the run.
+pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
+    let lacks = |bar| (omitted_faults(comparing, bar), missed_faults(comparing, bar));
+    let faults_differ = (1..comparing.comparison.bars.len()).any(|bar| lacks(bar) != lacks(0));
+    let (title, explanation) = words::headline_with(&comparing.comparison, &comparing.stalls, kind, faults_differ);
+    (own_title(comparing).unwrap_or(title), explanation)
+}
+
+fn own_title(comparing: &Comparing) -> Option<String> {
+    words::own_title(&comparing.comparison, &comparing.stalls, comparing.own_bar?)
+}
+
+/// Returns the indexes of the bars in display order. The protocols that the [`headline`] names come first.
+pub fn row_order(comparing: &Comparing, kind: Kind) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..comparing.comparison.bars.len()).collect();
+    if kind == Kind::Protocols {
+        let subjects = words::subjects(&comparing.comparison, &comparing.stalls);
+        let first = own_title(comparing).and(comparing.own_bar);
+        order.compact_sort_by_key(|index| (Some(*index) != first, !subjects.contains(index)));
     }
-
-    /// Returns a bar's [`run_conditions`] and its [`omitted_faults`] as one text.
-    pub fn conditions(comparing: &Comparing, bar: usize) -> String {
-        let omitted = omitted_faults(comparing, bar).unwrap_or_default();
-        format!("{} {omitted}", run_conditions(comparing, bar)).trim().to_owned()
-    }
-
-    /// Returns what a reader needs to judge a bar: its timeout, its network, a broken assumption, long pauses, and
-    /// the other seeds whose faults differ.
-    pub fn run_conditions(comparing: &Comparing, bar: usize) -> String {
-        let scenario = &comparing.comparison.bars[bar].scenario;
-        let network = super::words::network_conditions(scenario, super::faults::changed_delays(scenario));
-        let sentences = [
-            super::words::timeout(scenario),
-            (!network.is_empty()).then(|| network.join(" ")),
-            super::words::gst(&comparing.comparison, bar),
-            crate::network_panel::words::assumes_tcp(scenario),
-            super::words::long_pauses(comparing.max_pauses_us[bar]),
-            super::words::inexact_runs(comparing.inexact_runs[bar]),
-        ];
-        sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
-    }
-
-    /// Lists the faults that a bar's run lacks or changes, apart from its [`missed_faults`].
-    pub fn omitted_faults(comparing: &Comparing, bar: usize) -> Option<String> {
-        crate::controls::omissions::describe(&comparing.comparison.bars[bar].scenario, comparing.omissions[bar].clone())
-    }
-
-    /// Returns a title and an explanation that summarise a comparison. They distinguish a permanent stall from one that
-    /// is merely cut off by the end of the run.
-    pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
-        let lacks = |bar| (omitted_faults(comparing, bar), missed_faults(comparing, bar));
-        let faults_differ = (1..comparing.comparison.bars.len()).any(|bar| lacks(bar) != lacks(0));
-        let (title, explanation) =
-            super::words::headline_with(&comparing.comparison, &comparing.stalls, kind, faults_differ);
-        (own_title(comparing).unwrap_or(title), explanation)
-    }
-
-    fn own_title(comparing: &Comparing) -> Option<String> {
-        super::words::own_title(&comparing.comparison, &comparing.stalls, comparing.own_bar?)
-    }
-
-    /// Returns the indexes of the bars in display order. The protocols that the [`headline`] names come first.
-    pub fn row_order(comparing: &Comparing, kind: Kind) -> Vec<usize> {
-        let mut order: Vec<usize> = (0..comparing.comparison.bars.len()).collect();
-        if kind == Kind::Protocols {
-            let subjects = super::words::subjects(&comparing.comparison, &comparing.stalls);
-            let first = own_title(comparing).and(comparing.own_bar);
-            order.compact_sort_by_key(|index| (Some(*index) != first, !subjects.contains(index)));
-        }
-        order
-    }
+    order
 }
 
 use active_run::ActiveRun;
 use consensus_engine::comparison::ComparisonError;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::internal::replay::{self, FaultReplay, FaultRoles, FaultSchedule, Omission};
 use consensus_engine::protocol::{LeaderModel, NodeId, Problem};
+use consensus_engine::replay::{self, FaultReplay, FaultRoles, FaultSchedule, Omission};
 use consensus_engine::scenario::{Action, Recording, Scenario, Scheduler, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::setup;
 use consensus_views::state::origin::{self, CORRECT};
 use stalls::StallObserver;

@@ -5,7 +5,7 @@
 //! `Uncommitted` spell while the new leader replicates its entries.
 
 use consensus_engine::diagnosis::diagnose;
-use consensus_engine::internal::stall::{self, Progress, RootCause, StallWatch};
+use consensus_engine::diagnosis::stall::{self, Progress, RootCause, StallWatch};
 use consensus_engine::protocol::{LivenessCondition, NodeId};
 use consensus_engine::simulation::World;
 use consensus_views::setup::setting_words::with_labels;

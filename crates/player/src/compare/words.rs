@@ -5,9 +5,9 @@
 use crate::compare::stalls::STALL_THRESHOLD_US;
 use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, NEVER, Reason, Stall, byzantine, has_leader};
 use crate::network_panel;
-use consensus_engine::internal::replay::{hit_nodes, sides};
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem, growing_timeouts};
+use consensus_engine::replay::{hit_nodes, sides};
 use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Scenario, Verb};
 use consensus_narration::details::words::guarantee;
 use consensus_views::english::{are, count, joined, nodes, number, short_seconds, upper};
@@ -402,7 +402,6 @@ pub fn violation(bar: &Bar, at: u64) -> Option<(String, String)> {
 }
 
 /// Returns when a fault of the leader was due, and why it did not happen.
-#[doc(hidden)]
 pub fn missed_fault(fault: &Fault) -> (String, String) {
     let happens = if matches!(fault.verb, Verb::Crash { .. }) { "crashes" } else { "is paused" };
     let when = upper(&instant(fault.from));

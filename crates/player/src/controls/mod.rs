@@ -1,7 +1,6 @@
 //! Chooses the buttons below the headline, the text that summarises the current state of a run. They are the headline's
 //! suggested actions, a repair for the remaining faults, and a button that disturbs the network.
 
-#[doc(hidden)]
 pub mod menu;
 pub(crate) mod omissions;
 mod repairs;

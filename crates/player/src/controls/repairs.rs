@@ -2,7 +2,6 @@
 //! repair them. The page offers these repairs as buttons.
 
 use super::words;
-use consensus_engine::internal::accepts_actions;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
@@ -30,7 +29,7 @@ impl Repair {
 
 /// Returns one repair for each kind of lasting fault, in an order in which they can be executed.
 pub fn repairs(world: &World) -> Vec<Repair> {
-    if !accepts_actions(world) {
+    if !world.accepts_actions() {
         return Vec::new();
     }
     let heal = if world.network().is_fully_connected() { None } else { Some(Verb::Heal) };

@@ -90,7 +90,6 @@ impl Entry {
     }
 
     /// Returns the term's alternative spellings and synonyms.
-    #[doc(hidden)]
     pub fn other_names(&self) -> impl Iterator<Item = &'static str> {
         self.forms.iter().copied().chain(words::synonyms(self.id).split_terminator(", "))
     }
@@ -102,20 +101,13 @@ impl Entry {
     }
 }
 
-/// Helpers for the web page. They are not part of the stable API.
-#[doc(hidden)]
-pub mod internal {
-    use super::{ENTRIES, Entry, Section, words};
-
-    /// Groups the entries by heading. The techniques that are not simulated form a separate, final group.
-    pub fn chapters() -> Vec<(&'static str, Vec<&'static Entry>)> {
-        let is_related = |entry: &&Entry| entry.reading.is_some();
-        let chapter = |section: Section| {
-            (words::section(section), section.entries().filter(|entry| !is_related(entry)).collect())
-        };
-        let related = (words::RELATED, ENTRIES.iter().filter(is_related).collect());
-        Section::ALL.into_iter().map(chapter).chain([related]).collect()
-    }
+/// Groups the entries by heading. The techniques that are not simulated form a separate, final group.
+pub fn chapters() -> Vec<(&'static str, Vec<&'static Entry>)> {
+    let is_related = |entry: &&Entry| entry.reading.is_some();
+    let chapter =
+        |section: Section| (words::section(section), section.entries().filter(|entry| !is_related(entry)).collect());
+    let related = (words::RELATED, ENTRIES.iter().filter(is_related).collect());
+    Section::ALL.into_iter().map(chapter).chain([related]).collect()
 }
 
 /// Returns the entry with this id.

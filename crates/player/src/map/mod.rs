@@ -19,23 +19,14 @@
 
 mod example;
 mod table;
-mod table_words;
+pub mod table_words;
 pub mod words;
 
 pub use example::Point;
+pub use table::{Column, Outcome, Row, Section, Square, Verdict};
 
-/// The table that the page shows. It is not part of the stable API.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::table::{Column, Outcome, Row, Section, Square, Verdict};
-
-    pub mod words {
-        pub use crate::map::table_words::*;
-    }
-}
-
+use consensus_engine::diagnosis::stall;
 use consensus_engine::erased::AnyProtocol;
-use consensus_engine::internal::stall;
 use consensus_engine::properties::{Property, Status};
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::protocols::registry;

@@ -6,8 +6,6 @@ use consensus_engine::properties::Name;
 use consensus_engine::protocol::{Problem, ProtocolInfo};
 use consensus_views::setup::{Liveness, Needs, Promise, Safety};
 
-#[doc(hidden)]
-
 pub const OPEN: &str = "Map of all protocols and networks";
 pub const PROTOCOL: &str = "Protocol";
 pub const RUNNING: &str = "Running …";

@@ -5,7 +5,7 @@ use super::chart::{Measure, TimingChart};
 use super::sweep::{DURATION_US, Group, Outcome, Series};
 use super::timeout::range_ms;
 use super::words::{WITH_GROWTH, duration, range, timeout};
-use consensus_engine::internal::english::percent;
+use consensus_engine::english::percent;
 use consensus_engine::protocol::growing_timeouts;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;

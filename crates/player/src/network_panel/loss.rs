@@ -1,7 +1,7 @@
 //! The dial for the share of lost messages.
 
 use super::{Dial, Unavailable, delay, words};
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_engine::scenario::{Links, Model, Scenario, Step};
 use consensus_engine::simulation::World;
 use consensus_views::setup::restart::is_authored;

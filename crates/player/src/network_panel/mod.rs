@@ -15,7 +15,6 @@ pub mod words;
 pub use outcome::{Baseline, Failover};
 pub use timeout::set_growth;
 
-use consensus_engine::internal::accepts_actions;
 use consensus_engine::protocol::growing_timeouts;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
@@ -108,7 +107,7 @@ impl Dials {
         }
         let can_grow = scenario.protocol.settings.contains(&growing_timeouts::SETTING);
         Dials {
-            delay: if accepts_actions(world) { Ok(delay::dial(world)) } else { Err(Unavailable::Ended) },
+            delay: if world.accepts_actions() { Ok(delay::dial(world)) } else { Err(Unavailable::Ended) },
             timeout: timeout::dial(scenario, original).ok_or(Unavailable::NoFailureDetector),
             growth: if can_grow {
                 Ok(scenario.settings.contains(&growing_timeouts::ENABLED))

@@ -111,7 +111,6 @@ impl Player {
     }
 
     /// Returns whether playback has sped up so much for late messages that text could not be read if it kept up.
-    #[doc(hidden)]
     pub fn outruns_reading(&self) -> bool {
         self.speed <= SLOW && self.narrator.is_none() && self.pace.waits_for_late_messages()
     }

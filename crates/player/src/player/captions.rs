@@ -2,8 +2,8 @@
 //! the generated text until the reader changes the run. This module is internal to the playground.
 
 use super::Player;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::scenario::Recording;
+use consensus_engine::sorting::CompactSort;
 use consensus_narration::headline::Headline;
 use std::rc::Rc;
 
@@ -24,14 +24,12 @@ pub(super) struct Captions {
 
 impl Player {
     /// Gives the current run these captions. They also apply when that run is opened again.
-    #[doc(hidden)]
     pub fn set_captions(&mut self, mut list: Vec<Caption>) {
         list.compact_sort_by_key(|caption| caption.at_us);
         self.captions = Some(Rc::new(Captions { recording: self.session.recording(), list }));
     }
 
     /// Returns the author's captions. There are none if the run has been changed, or while one node's knowledge is shown.
-    #[doc(hidden)]
     pub fn captions(&self) -> &[Caption] {
         match &self.captions {
             Some(captions) if self.options.perspective.is_none() && self.has_run_of(&captions.recording) => {

@@ -10,12 +10,12 @@ use super::replay::PendingReplay;
 use super::{Player, StartError};
 use crate::controls::{omissions, words};
 use crate::network_panel::{Baseline, timeout};
-use consensus_engine::internal::CompactSort;
-use consensus_engine::internal::replay::{self, Binding, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::protocol::SettingsError;
+use consensus_engine::replay::{self, Binding, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::scenario::{Action, Intervention, Model, Recording, Scenario, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::sorting::CompactSort;
 use consensus_views::setup::{self, OPENING_US, restart};
 use consensus_views::state::run;
 use std::cmp::Reverse;
@@ -310,7 +310,6 @@ pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scen
 }
 
 /// Replaces the run by the same cluster at its start, in which nothing happens by itself. This can be undone.
-#[doc(hidden)]
 pub fn start_blank(player: &mut Player) -> Result<(), StartError> {
     let blank = setup::by_hand::blank(player.session.scenario());
     player.revise_by(words::STARTED_BLANK, |player| player.start(&blank))?;
@@ -353,7 +352,6 @@ fn start_saving_faults(
 }
 
 /// Says that the last replay has taken over the timeout of the earlier run, if that differs from the one it would have.
-#[doc(hidden)]
 pub fn kept_timeout(player: &Player) -> Option<String> {
     let usual = timeout::range_ms(&player.changes.revisions.last()?.replaced.scenario)?;
     let kept = timeout::range_ms(player.session.scenario())?;

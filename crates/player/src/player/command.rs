@@ -12,7 +12,6 @@ const TIMEOUT_SPEEDUP: f64 = 5.0;
 
 impl Player {
     /// Returns what the last view shows about commands.
-    #[doc(hidden)]
     pub fn commands(&self) -> Rc<CommandView> {
         self.commands.clone()
     }

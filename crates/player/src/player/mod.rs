@@ -9,7 +9,6 @@ pub mod ahead;
 mod algorithm;
 mod announcer;
 mod captions;
-#[doc(hidden)]
 pub mod changes;
 mod command;
 mod dials;
@@ -25,7 +24,6 @@ mod replay;
 pub mod scene;
 mod stall;
 mod stops;
-#[doc(hidden)]
 pub mod take_over;
 mod task;
 mod watch;
@@ -33,17 +31,13 @@ mod watch;
 pub use crate::timeline::{goal, status};
 pub use error::StartError;
 
-/// Items for the page only. They are not part of the stable API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::announcer::{Announcement, Announcer};
-    pub use super::captions::Caption;
-    pub use super::dials::{begin_turn, dials, end_drag, turn_dial};
-    pub use super::embedding::{figure_headline, link_before_first_fault, outcome};
-    pub use super::narrator::BeatBookmark;
-    pub use super::planning::Planning;
-    pub use super::stall::{continue_examining_stall, is_examining_stall};
-}
+pub use announcer::{Announcement, Announcer};
+pub use captions::Caption;
+pub use dials::{begin_turn, dials, end_drag, turn_dial};
+pub use embedding::{figure_headline, link_before_first_fault, outcome};
+pub use narrator::BeatBookmark;
+pub use planning::Planning;
+pub use stall::{continue_examining_stall, is_examining_stall};
 
 use crate::timeline::outages::{self, Outage};
 use crate::view::{View, ViewCache, ViewOptions};
@@ -196,7 +190,6 @@ impl Player {
     }
 
     /// Returns a copy without the caches and the state of the animation.
-    #[doc(hidden)]
     pub fn snapshot(&self) -> Player {
         Player {
             playing: self.playing,
@@ -231,7 +224,6 @@ impl Player {
     }
 
     /// Returns the outages on the timeline of the last view, the newest first.
-    #[doc(hidden)]
     pub fn outages(&self) -> Vec<Outage> {
         self.outages.clone()
     }

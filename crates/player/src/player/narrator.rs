@@ -253,7 +253,6 @@ impl Player {
     }
 
     /// Returns the bookmark of the last narrated beat, if there is one.
-    #[doc(hidden)]
     pub fn beat_bookmark(&self) -> Option<BeatBookmark> {
         let narrator = self.narrator.as_ref()?;
         let reached = self.narrated_beats().len();
@@ -261,7 +260,6 @@ impl Player {
     }
 
     /// Pauses, and shows the beat of a bookmark again. Does nothing unless that beat ends at the cursor.
-    #[doc(hidden)]
     pub fn return_to_beat(&mut self, BeatBookmark { origin, start, reached }: BeatBookmark) {
         let cursor = self.session.world().events();
         let mut narrator = Narrator::new(Story::new(&self.session, origin..u32::MAX));

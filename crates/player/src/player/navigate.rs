@@ -78,14 +78,12 @@ impl Player {
     }
 
     /// Jumps to the next messages in flight without animation, for visitors who prefer reduced motion.
-    #[doc(hidden)]
     pub fn next_messages(&mut self) {
         let at = self.navigate(flights::next);
         self.show_at(at);
     }
 
     /// Goes to the next milestone, simulating further if necessary. Returns false if none is within the search limit.
-    #[doc(hidden)]
     pub fn next_milestone(&mut self) -> bool {
         self.navigate(|session| {
             for _ in 0..MAX_SEARCHED_EVENTS {
@@ -102,7 +100,6 @@ impl Player {
     }
 
     /// Goes to the previous milestone. Returns false if there is none.
-    #[doc(hidden)]
     pub fn previous_milestone(&mut self) -> bool {
         self.navigate(Session::previous_milestone)
     }

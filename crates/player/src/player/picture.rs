@@ -23,20 +23,17 @@ const MAX_SEARCHED_OPERATIONS: usize = 64;
 
 impl Player {
     /// Sets the text of the lesson step or the challenge. The entries that it names keep their labels.
-    #[doc(hidden)]
     pub fn set_task_text(&mut self, text: String) {
         self.task_text = text;
     }
 
     /// Returns the stripes and the counts that go with the logs of the last view.
-    #[doc(hidden)]
     pub fn overview(&self) -> Rc<Overview> {
         self.overview.clone()
     }
 
     /// Returns the level of detail for `view` while the Details switch is off. `task_text` is as for
     /// [`Player::set_task_text`].
-    #[doc(hidden)]
     pub fn detail(&self, view: &View, task_text: &str) -> Detail {
         let mut task = task_text.to_owned();
         if let Some(narration) = self.narration() {
@@ -51,14 +48,12 @@ impl Player {
 
     /// Works like [`Player::detail`] in a lesson, whose text replaces the headline. `topics` are those of the current
     /// step; see [`Detail::in_lesson`] for `taught`.
-    #[doc(hidden)]
     pub fn step_detail(&self, view: &View, topics: Topics, taught: Topics) -> Detail {
         let of_beat = self.narrated_beats().last().map_or(Topics::NONE, Topics::of_beat);
         self.detail_for(view, topics.union(of_beat), true).in_lesson(taught)
     }
 
     /// Works like [`Player::step_detail`], but guesses the topics from the step's text and from that of the lesson so far.
-    #[doc(hidden)]
     pub fn lesson_detail(&self, view: &View, task_text: &str, taught: &str) -> Detail {
         let protocol = self.session.scenario().protocol;
         self.step_detail(view, Topics::guess(task_text, protocol), Topics::guess(taught, protocol))
@@ -94,7 +89,6 @@ impl Player {
     }
 
     /// Says what twin 0 or 1 of a node has at a log index of the last view, or returns `None` if it has nothing there.
-    #[doc(hidden)]
     pub fn describe_entry(&mut self, node: NodeId, twin: usize, index: u64) -> Option<String> {
         let shown = self.shown();
         let perspective = Perspective::of(&self.session, self.options.perspective, &mut self.cache.known);

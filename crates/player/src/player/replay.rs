@@ -3,9 +3,9 @@
 use super::{Player, StartError};
 use crate::controls::words;
 use crate::network_panel::loss;
-use consensus_engine::internal::replay::{Binding, FaultReplay, FaultSchedule, Omission};
-use consensus_engine::internal::stall::{self, Repair};
+use consensus_engine::diagnosis::stall::Repair;
 use consensus_engine::protocol::SettingValue;
+use consensus_engine::replay::{Binding, FaultReplay, FaultSchedule, Omission};
 use consensus_engine::scenario::{Scenario, Stop};
 use consensus_engine::session::Session;
 use consensus_narration::moment;
@@ -120,7 +120,7 @@ pub fn stall_replays(player: &Player) -> Vec<StallReplay> {
     if player.perspective().is_some() || player.narrator.is_some() || world.monitor().violated().is_some() {
         return Vec::new();
     }
-    let watch = stall::watch(&player.session);
+    let watch = player.session.stall_watch();
     let offer = |repair: &Repair| {
         let replay = repair.replay.as_ref()?;
         let label = if repair.is_combined() {

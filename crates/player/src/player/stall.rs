@@ -2,8 +2,8 @@
 
 use super::Player;
 use super::narrator::Narrator;
+use consensus_engine::diagnosis::stall::{self, Progress, StallWatch};
 use consensus_engine::diagnosis::{Diagnosis, diagnose};
-use consensus_engine::internal::stall::{self, Progress, StallWatch};
 use consensus_engine::simulation::World;
 use consensus_views::setup::setting_words::with_labels;
 use consensus_views::state::names::name_commands;
@@ -20,13 +20,12 @@ const DIAGNOSIS_INTERVAL: u32 = 16;
 impl Player {
     /// Ends the narration, goes to the next moment at which a stall is diagnosed, and returns its cause. Returns `None`
     /// and changes nothing if there is no stall within the search limit.
-    #[doc(hidden)]
     pub fn show_stall(&mut self) -> Option<Diagnosis> {
         // A single node's perspective must not reveal the cause, and a user-written protocol cannot be diagnosed.
         if self.perspective().is_some() || self.session.scenario().protocol.source().is_some() {
             return None;
         }
-        let (event, diagnosis) = next_stall(self.session.world().clone(), &mut stall::watch(&self.session))?;
+        let (event, diagnosis) = next_stall(self.session.world().clone(), &mut self.session.stall_watch())?;
         self.jump_to_event(event);
         let why = with_labels(&diagnosis.why, self.session.scenario().protocol);
         Some(Diagnosis { why: name_commands(&why, self.session.world()), ..diagnosis })
@@ -34,7 +33,7 @@ impl Player {
 
     fn experiment_for(&self, ms: f64) {
         let deadline = (self.clock)() + ms;
-        stall::watch(&self.session).advance(self.session.world(), &|| (self.clock)() < deadline);
+        self.session.stall_watch().advance(self.session.world(), &|| (self.clock)() < deadline);
     }
 
     /// Continues the experiments for the next view. Ends an automatic narration that would hide their result.
@@ -45,7 +44,9 @@ impl Player {
         self.experiment_for(EXPERIMENT_MS);
         let world = self.session.world();
         if self.narrator.as_ref().is_some_and(Narrator::is_automatic)
-            && stall::watch(&self.session)
+            && self
+                .session
+                .stall_watch()
                 .stall(world, diagnose(world).as_ref())
                 .is_some_and(|stall| stall.progress != Progress::Recovering)
         {
@@ -56,7 +57,7 @@ impl Player {
 
 /// Returns whether the experiments on a stall are unfinished.
 pub fn is_examining_stall(player: &Player) -> bool {
-    player.perspective().is_none() && stall::watch(&player.session).is_busy()
+    player.perspective().is_none() && player.session.stall_watch().is_busy()
 }
 
 /// Continues those experiments for one frame, which is faster than asking for another view.

@@ -5,8 +5,8 @@
 //! instead write a [`Narration`], which has a caption and picks the beats that are stops.
 
 use super::Player;
+use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::{Narration, Run};
-use consensus_engine::learning::internal::Slide;
 use consensus_engine::scenario::{Intervention, link};
 use consensus_narration::headline::Headline;
 use consensus_narration::moment;
@@ -70,7 +70,6 @@ impl Player {
     }
 
     /// Loads the caption and the stops of `slide`, if it has any. Call this just after opening the slide's run.
-    #[doc(hidden)]
     pub fn load_slide_narration(&mut self, slide: &Slide) {
         let (Run::Link(text), Some(narration)) = (&slide.run, &slide.narration) else { return };
         self.slide.narrated =

@@ -4,8 +4,8 @@
 use super::changes::{Outcome, act_together};
 use super::{DEFAULT_SPEED_INDEX, Player, SPEEDS};
 use crate::controls::words;
-use consensus_engine::internal::Control;
 use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Model, Scheduler, Verb};
 use consensus_narration::command::input::{self, CommandError};
 

@@ -37,7 +37,6 @@ impl Player {
     }
 
     /// Returns whether the visitor tells a story by hand. Each action then takes effect at once, without playback.
-    #[doc(hidden)]
     pub fn tells_story(&self) -> bool {
         !self.has_task() && is_told_by_hand(self.session.world())
     }

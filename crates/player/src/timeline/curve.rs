@@ -6,11 +6,11 @@
 
 use crate::timeline::status::PlaybackStatus;
 use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, Milestone, MilestoneKind, Period, World};
+use consensus_engine::sorting::CompactSort;
 use consensus_views::network::subjects::is_about_delays;
 use consensus_views::state::deliveries::delivery;
 use consensus_views::state::run;

@@ -5,7 +5,6 @@ mod branch;
 pub mod clock;
 pub mod curve;
 pub mod goal;
-#[doc(hidden)]
 pub mod outages;
 pub mod status;
 pub mod words;

@@ -4,9 +4,9 @@
 //! An outage begins with the wait or the vacancy that first lasts long enough. That depends only on the past, so the
 //! start stays where it is while the run goes on.
 
-use consensus_engine::internal::CompactSort;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::World;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::english::short_seconds;
 use consensus_views::state::run;
 use consensus_views::state::violation::fork_time;

@@ -8,14 +8,12 @@ pub const LABEL: &str = "Time";
 pub const PLAY: &str = "Play";
 pub const PAUSE: &str = "Pause";
 pub const AGAIN: &str = "Play again from the start";
-#[doc(hidden)]
 pub const NEXT_MESSAGES: &str = "Next messages";
 pub const SCRUB: &str = "Timeline: drag to go back";
 pub const SPEED: &str = "Speed";
 pub const QUIET: &str = "fast-forward";
 /// The accessible name of the group of buttons that open the detail panels.
 pub const CLOSER: &str = "More views";
-#[doc(hidden)]
 pub const DIAGRAM: &str = "Diagram";
 pub const CLIENTS: &str = "Clients";
 pub const PROPERTIES: &str = "Guarantees";

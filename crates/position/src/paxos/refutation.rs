@@ -10,7 +10,7 @@
 use super::cluster::{Cluster, PROMISE, PROPOSAL, Value, cells};
 use super::numbering::Rank;
 use crate::answer::{Cell, Finding};
-use consensus_engine::internal::english::{and, form, number};
+use consensus_engine::english::{and, form, number};
 use consensus_engine::protocol::NodeSet;
 use std::collections::BTreeSet;
 

@@ -15,7 +15,7 @@ use crate::answer::{Panel, Run};
 use crate::error::ScriptError;
 use crate::player::{MessageFilter, Player, describe_renaming};
 use crate::position::{Acceptors, Position, Promised};
-use consensus_engine::internal::english::form;
+use consensus_engine::english::form;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Count;
 use serde_json::json;

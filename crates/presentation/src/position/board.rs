@@ -4,7 +4,7 @@
 use super::choices::current_term;
 use super::figure::{term_colour, value_colour};
 use super::words;
-use consensus_position::internal::{Acceptor, Entry, Logs, MAX_ENTRIES, Position, Promised};
+use consensus_position::{Acceptor, Entry, Logs, MAX_ENTRIES, Position, Promised};
 
 /// One node and its cells.
 #[derive(Clone, Debug, PartialEq, Eq)]

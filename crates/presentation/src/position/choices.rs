@@ -3,7 +3,7 @@
 
 use super::edit::{Edit, Spot, VALUES, proposals};
 use super::words;
-use consensus_position::internal::{Acceptors, Ballot, Logs, MAX_TERM, Position, Promised, Term};
+use consensus_position::{Acceptors, Ballot, Logs, MAX_TERM, Position, Promised, Term};
 use std::collections::BTreeSet;
 
 /// Buttons under one label, which may be empty.

@@ -1,7 +1,7 @@
 //! Applies edits to a position: Raft logs or Paxos acceptor states that the user has entered. The edits come from the
 //! board, a grid with one row per node.
 
-use consensus_position::internal::{
+use consensus_position::{
     Acceptor, AcceptorState, Acceptors, Ballot, Entry, Leader, Logs, Mistake, Position, Promised, Proposal, Server,
     Term,
 };

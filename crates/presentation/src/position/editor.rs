@@ -7,7 +7,7 @@ use super::board::{self, Row};
 use super::choices::{PROMISE_COLUMN, ballot_at, ballot_of_round};
 use super::edit::{Edit, Spot};
 use super::examples::example;
-use consensus_position::internal::{Kind, Mistake, Position, Promised, Reading, Term};
+use consensus_position::{Kind, Mistake, Position, Promised, Reading, Term};
 
 /// The kinds of position, in the order in which the page lists them.
 pub const KINDS: [Kind; 3] = [Kind::Raft, Kind::Paxos, Kind::Broadcast];

@@ -1,6 +1,6 @@
 //! The examples that the position editor starts with. A position is a cluster state that the user types.
 
-use consensus_position::internal::Kind;
+use consensus_position::Kind;
 
 /// Returns the initial text for a kind of position.
 pub const fn example(kind: Kind) -> &'static str {

@@ -8,7 +8,7 @@ use super::address;
 use super::figure::table::{Row, Table};
 use super::figure::words;
 use super::runs::{self, WitnessError};
-use consensus_position::internal::{
+use consensus_position::{
     Answer, Cell, Detail, Effort, Facts, Finding, Mistake, Panel, Position, Process, Reading, answer,
 };
 use serde_json::{Value, json};

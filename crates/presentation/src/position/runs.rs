@@ -4,7 +4,7 @@ use super::address;
 use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::{Recording, RecordingError, Scenario, ScenarioError, link};
 use consensus_engine::session::Session;
-use consensus_position::internal::{Effort, Mistake, Position, Run, answer};
+use consensus_position::{Effort, Mistake, Position, Run, answer};
 use thiserror::Error;
 
 /// Why there is no link to a run that reaches a position.

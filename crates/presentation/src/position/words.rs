@@ -1,7 +1,7 @@
 //! UI text for the Positions screen, where the user enters a cluster state as text or on a grid (the board) and learns
 //! whether it can occur. The text of the answer comes from `consensus-position`.
 
-use consensus_position::internal::{Kind, Mistake};
+use consensus_position::{Kind, Mistake};
 
 pub const TAB: &str = "Positions";
 pub const ABOUT: &str =

@@ -2,10 +2,18 @@
 //!
 //! Most slides play a simulated run. A narrated slide pauses at *stops*, where it shows a text by its author.
 
+use consensus_engine::learning::deck::Run;
+use consensus_engine::learning::{PlainSlide, Slide};
+use consensus_player::player::Player;
+use std::rc::Rc;
+
 mod printed_slide;
 mod title;
 
-/// The labels and messages of the slide viewer.
+pub use printed_slide::PrintedSlide;
+pub use title::{shows_own_words, under_title};
+
+/// The labels and messages of the slide viewer, and of a course's printed handout.
 pub mod words {
     pub const LABEL: &str = "Slides";
     pub const LOADING: &str = "Loading the slides …";
@@ -16,6 +24,13 @@ pub mod words {
     pub const LAST: &str = "This was the last slide.";
     pub const NO_SCENARIOS: &str = "the file lists no scenarios; a deck is a collection with the field \"scenarios\"";
     pub const NOT_STORED: &str = "This browser does not have the slides. Open their file under Teach.";
+    pub const PRINT: &str = "Print the handout";
+    pub const BROKEN_VARIANT: &str = "This variant skips a rule.";
+    pub const TASKS: &str = "Tasks";
+    pub const SAMPLE_QUESTIONS: &str = "These are sample questions. The playground gives you your own \
+        questions of the same kinds. Where the choices have boxes, select all that apply.";
+    pub const ANSWERS: &str = "Answers to the questions on the slides";
+    pub const WITH_ANSWERS: &str = "Add a page with the answers to the slides";
 
     /// Formats the slide counter, such as "2 of 9". `slide` is zero-based.
     pub fn place(slide: usize, slides: usize) -> String {
@@ -43,98 +58,74 @@ pub enum Entry {
     Link(String),
 }
 
-/// Items for the web page only. They are not part of the stable API and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    use super::Entry;
-    use consensus_engine::learning::deck::Run;
-    use consensus_engine::learning::internal::{PlainSlide, Slide};
-    use consensus_player::player::Player;
-    use std::rc::Rc;
+/// Returns whether a narrated slide may still ask a question: its last stop is still ahead, or it has no stops.
+pub fn may_still_ask(player: &Player) -> bool {
+    let events = player.session().world().events();
+    player.narration().is_some_and(|narration| narration.stops.last().is_none_or(|stop| events < stop.event))
+}
 
-    pub use super::printed_slide::PrintedSlide;
-    pub use super::title::{shows_own_words, under_title};
+/// A slide with a run, or a plain slide without one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AnySlide {
+    Run(Slide),
+    Plain(PlainSlide),
+}
 
-    /// Returns whether a narrated slide may still ask a question: its last stop is still ahead, or it has no stops.
-    pub fn may_still_ask(player: &Player) -> bool {
-        let events = player.session().world().events();
-        player.narration().is_some_and(|narration| narration.stops.last().is_none_or(|stop| events < stop.event))
-    }
-
-    /// The labels and messages of a course's printed handout.
-    pub mod words {
-        pub const PRINT: &str = "Print the handout";
-        pub const BROKEN_VARIANT: &str = "This variant skips a rule.";
-        pub const TASKS: &str = "Tasks";
-        pub const SAMPLE_QUESTIONS: &str = "These are sample questions. The playground gives you your own \
-            questions of the same kinds. Where the choices have boxes, select all that apply.";
-        pub const ANSWERS: &str = "Answers to the questions on the slides";
-        pub const WITH_ANSWERS: &str = "Add a page with the answers to the slides";
-    }
-
-    /// A slide with a run, or a plain slide without one.
-    #[derive(Clone, Debug, PartialEq, Eq)]
-    pub enum AnySlide {
-        Run(Slide),
-        Plain(PlainSlide),
-    }
-
-    impl AnySlide {
-        /// Returns the author's caption, if there is one.
-        pub fn caption(&self) -> Option<&str> {
-            match self {
-                AnySlide::Run(slide) => Some(&slide.narration.as_ref()?.caption),
-                AnySlide::Plain(slide) => Some(&slide.caption),
-            }
-        }
-
-        /// Returns the caption, or else the scenario's title. A link without a caption has no title, because its run
-        /// may differ from what its scenario's title describes.
-        pub fn title(&self) -> Option<&str> {
-            if let Some(caption) = self.caption() {
-                return Some(caption);
-            }
-            let AnySlide::Run(Slide { run: Run::Scenario(scenario), .. }) = self else { return None };
-            if scenario.title.is_empty() { None } else { Some(scenario.title.as_str()) }
+impl AnySlide {
+    /// Returns the author's caption, if there is one.
+    pub fn caption(&self) -> Option<&str> {
+        match self {
+            AnySlide::Run(slide) => Some(&slide.narration.as_ref()?.caption),
+            AnySlide::Plain(slide) => Some(&slide.caption),
         }
     }
 
-    /// A deck whose files are loaded.
-    #[derive(Debug, PartialEq, Eq)]
-    pub struct Deck {
-        pub title: String,
-        /// Never empty.
-        pub slides: Vec<AnySlide>,
-        /// The URL of the collection (the course file) that holds the deck. Empty for a file opened from disk.
-        pub source: String,
-        /// The language of the title and the narration, if the collection declares one.
-        pub language: Option<String>,
+    /// Returns the caption, or else the scenario's title. A link without a caption has no title, because its run
+    /// may differ from what its scenario's title describes.
+    pub fn title(&self) -> Option<&str> {
+        if let Some(caption) = self.caption() {
+            return Some(caption);
+        }
+        let AnySlide::Run(Slide { run: Run::Scenario(scenario), .. }) = self else { return None };
+        if scenario.title.is_empty() { None } else { Some(scenario.title.as_str()) }
+    }
+}
+
+/// A deck whose files are loaded.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Deck {
+    pub title: String,
+    /// Never empty.
+    pub slides: Vec<AnySlide>,
+    /// The URL of the collection (the course file) that holds the deck. Empty for a file opened from disk.
+    pub source: String,
+    /// The language of the title and the narration, if the collection declares one.
+    pub language: Option<String>,
+}
+
+/// A cursor that points to the current slide of a deck.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Place {
+    pub deck: Rc<Deck>,
+    /// The index into the deck's slides.
+    pub slide: usize,
+    pub entry: Entry,
+}
+
+impl Place {
+    /// Returns the current slide.
+    pub fn shown(&self) -> &AnySlide {
+        &self.deck.slides[self.slide]
     }
 
-    /// A cursor that points to the current slide of a deck.
-    #[derive(Clone, Debug, PartialEq, Eq)]
-    pub struct Place {
-        pub deck: Rc<Deck>,
-        /// The index into the deck's slides.
-        pub slide: usize,
-        pub entry: Entry,
+    /// Returns the current slide if it has no run.
+    pub fn plain(&self) -> Option<&PlainSlide> {
+        if let AnySlide::Plain(slide) = self.shown() { Some(slide) } else { None }
     }
 
-    impl Place {
-        /// Returns the current slide.
-        pub fn shown(&self) -> &AnySlide {
-            &self.deck.slides[self.slide]
-        }
-
-        /// Returns the current slide if it has no run.
-        pub fn plain(&self) -> Option<&PlainSlide> {
-            if let AnySlide::Plain(slide) = self.shown() { Some(slide) } else { None }
-        }
-
-        /// Returns the cursor moved by `offset` slides, or `None` if that is outside the deck.
-        pub fn turned(&self, offset: isize, entry: Entry) -> Option<Place> {
-            let slide = self.slide.checked_add_signed(offset).filter(|slide| *slide < self.deck.slides.len())?;
-            Some(Place { deck: self.deck.clone(), slide, entry })
-        }
+    /// Returns the cursor moved by `offset` slides, or `None` if that is outside the deck.
+    pub fn turned(&self, offset: isize, entry: Entry) -> Option<Place> {
+        let slide = self.slide.checked_add_signed(offset).filter(|slide| *slide < self.deck.slides.len())?;
+        Some(Place { deck: self.deck.clone(), slide, entry })
     }
 }

@@ -4,15 +4,15 @@
 //! from a node to itself belongs to the step that caused it. The *cursor* is the point in the run that the user sees.
 
 use super::words;
-use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_engine::trace::{TraceEvent, Tracer};
 use consensus_narration::details::node::{NodeDetail, Variable, WorldBefore};
 use consensus_views::colour::{Label, Names};
 use consensus_views::english::upper;
 use consensus_views::state::run;
-use consensus_workbench::internal::answers_to_reads;
+use consensus_workbench::answers_to_reads;
 use consensus_workbench::{Activity, broken_rule, event_that_lost_goal, is_step};
 
 /// A run of at most this many events is listed in full.

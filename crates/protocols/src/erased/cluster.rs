@@ -102,7 +102,6 @@ pub trait Cluster {
     fn on_disk(&self, node: NodeId, after: u64) -> Vec<LogEntry>;
     /// Returns the same entries as [`Cluster::on_disk`] by their indexes, and also the [retained](Inspect::retained_entries) ones
     /// and those after an empty slot or a snapshot.
-    #[doc(hidden)]
     fn log_on_disk(&self, node: NodeId, after: u64) -> BTreeMap<u64, LogEntry> {
         (after + 1..).zip(self.on_disk(node, after)).collect()
     }
@@ -129,22 +128,18 @@ pub trait Cluster {
     /// See [`Inspect::holders`].
     fn holders(&self, node: NodeId, index: u64) -> Option<Quorum>;
     /// See [`Inspect::counted_index`].
-    #[doc(hidden)]
     fn counted_index(&self, _node: NodeId, index: u64) -> u64 {
         index
     }
     /// See [`Inspect::acceptances`].
-    #[doc(hidden)]
     fn acceptances(&self, _node: NodeId) -> Option<Acceptances> {
         None
     }
     /// See [`Inspect::accepted_entry`].
-    #[doc(hidden)]
     fn accepted_entry(&self, _node: NodeId, _index: u64) -> Option<LogEntry> {
         None
     }
     /// See [`Inspect::retained_entries`].
-    #[doc(hidden)]
     fn retained_entries(&self, _node: NodeId) -> Vec<(u64, LogEntry)> {
         Vec::new()
     }
@@ -156,12 +151,10 @@ pub trait Cluster {
         None
     }
     /// Returns the largest factor by which the timeouts of a node have [grown](growing_timeouts).
-    #[doc(hidden)]
     fn max_timeout_factor(&self) -> u64 {
         1
     }
     /// Replaces the settings of all nodes, and keeps their state. Experiments on a stall try longer timeouts this way.
-    #[doc(hidden)]
     fn reconfigure(&mut self, _setup: &Setup<'_>) -> Result<(), SettingsError> {
         Err(SettingsError::Configure { message: "the settings of these nodes cannot change".to_owned() })
     }

@@ -5,12 +5,9 @@
 //! - `handlers`: its handlers for the checker, which operate on ids interned by `table`.
 //! - [`program`]: protocols that are read from a source text.
 
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod cluster;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod handlers;
 pub mod program;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod table;
 
 use crate::protocol::liars::ByzantineConfig;
@@ -121,7 +118,6 @@ impl AnyProtocol {
     }
 
     /// Returns whether the protocol is a log whose leader may be replaced.
-    #[doc(hidden)]
     pub fn has_failover(&self) -> bool {
         self.problem == Problem::Replication && !matches!(self.model.leadership, LeaderModel::Fixed | LeaderModel::None)
     }

@@ -8,21 +8,16 @@ use super::NodeSet;
 /// The extent of a node's acceptances, and how many nodes must accept an entry to choose it.
 #[derive(Clone, Copy, Debug)]
 pub struct Acceptances {
-    #[doc(hidden)]
     pub scope: AcceptanceScope,
     /// The highest index that the node has accepted.
-    #[doc(hidden)]
     pub last: u64,
     /// The nodes whose acceptances count.
-    #[doc(hidden)]
     pub voters: NodeSet,
-    #[doc(hidden)]
     pub need: usize,
 }
 
 /// What one acceptance covers.
 #[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
 pub enum AcceptanceScope {
     /// The node has accepted a prefix of the log of this epoch's leader, including its entries of earlier epochs.
     Prefix { epoch: u64 },

@@ -78,7 +78,6 @@ impl FieldValue {
 }
 
 /// Returns the items as text: "a, b".
-#[doc(hidden)]
 pub fn joined(items: impl IntoIterator<Item = impl ToString>) -> String {
     items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
 }

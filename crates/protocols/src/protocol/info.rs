@@ -118,7 +118,6 @@ impl Setup<'_> {
     }
 
     /// Returns the items of the [list](super::ProtocolModel::lists) `name`.
-    #[doc(hidden)]
     pub fn list(&self, name: &str) -> Vec<u64> {
         let items = self.given.iter().filter_map(|(given, value)| match value {
             SettingValue::Integer(item) if *given == name => Some(*item),

@@ -28,12 +28,10 @@ pub trait Inspect: Protocol {
         None
     }
     /// Returns the summary and the role of a [Byzantine node](super::liars)'s second twin.
-    #[doc(hidden)]
     fn second_summary(&self, _config: &Self::Config) -> Option<(NodeSummary, NodeRole)> {
         None
     }
     /// Returns the entry at `position` in the second twin's log.
-    #[doc(hidden)]
     fn second_log_entry(&self, _position: u64) -> Option<LogEntry> {
         None
     }
@@ -71,24 +69,20 @@ pub trait Inspect: Protocol {
         None
     }
     /// Returns the index whose replicas this leader counts to commit the entry at `index`.
-    #[doc(hidden)]
     fn counted_index(&self, _config: &Self::Config, index: u64) -> u64 {
         index
     }
     /// Returns what the node has accepted, according to the definition of "chosen" in the protocol's paper. An
     /// acceptance that must survive a crash counts only once it is on the `disk`.
-    #[doc(hidden)]
     fn acceptances(&self, _config: &Self::Config, _disk: &Self::Stable) -> Option<Acceptances> {
         None
     }
     /// Returns the entry at `index` among the [acceptances](Inspect::acceptances).
-    #[doc(hidden)]
     fn accepted_entry(&self, _disk: &Self::Stable, index: u64) -> Option<LogEntry> {
         self.log_entry(index)
     }
     /// Returns the entries that the node stores outside its current log, with their indexes. If two have the same
     /// index, the later one takes precedence.
-    #[doc(hidden)]
     fn retained_entries(&self) -> Vec<(u64, LogEntry)> {
         Vec::new()
     }
@@ -105,7 +99,6 @@ pub trait Inspect: Protocol {
     /// Asserts the invariants of the node's state. In a build with debug assertions, the engine calls it at the end of
     /// every handler, unless a broken variant, a lost disk or too many Byzantine nodes can legitimately break them. It
     /// must be quick, and must accept a [canonical](super::Reductions::canonicalize) state.
-    #[doc(hidden)]
     fn check_invariants(&self, _config: &Self::Config) {}
 }
 
@@ -172,7 +165,6 @@ pub struct Quorum {
 }
 
 /// The `what` of a [`Wait::Quorum`] in an election with one vote per node and epoch, where a split vote is possible.
-#[doc(hidden)]
 pub const VOTES: &str = "votes";
 
 /// What a node waits for.

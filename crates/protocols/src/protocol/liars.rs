@@ -38,7 +38,6 @@ pub fn is_byzantine_setting(name: &str) -> bool {
 
 /// Returns `given` without [`LIE_FROM_MS`], so that equivocation starts immediately. The checker needs this because it
 /// has no clock.
-#[doc(hidden)]
 pub fn at_once(given: &[(&'static str, SettingValue)]) -> Vec<(&'static str, SettingValue)> {
     given.iter().filter(|(name, _)| *name != LIE_FROM_MS.name).copied().collect()
 }

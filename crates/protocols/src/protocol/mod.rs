@@ -10,24 +10,20 @@
 //! `info.rs` and `model.rs`; state inspection is in `inspect.rs`, `roles.rs` and `datum.rs`; message inspection is in
 //! `contents.rs` and `fields.rs`; pseudocode is in `pseudocode.rs`; and state-space reductions are in `reductions.rs`.
 
-#[doc(hidden)]
 pub mod acceptance;
 mod contents;
 mod datum;
 mod error;
 mod fields;
-#[doc(hidden)]
 pub mod growing_timeouts;
 mod info;
 mod inspect;
-#[doc(hidden)]
 pub mod known_settings;
 pub mod liars;
 mod model;
 pub mod pseudocode;
 mod reductions;
 mod roles;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod two_faced;
 mod types;
 
@@ -315,7 +311,6 @@ pub trait Message: Clone + Ord + Hash + Debug + Send + Sync + 'static {
         true
     }
     /// Returns which twin of a [Byzantine node](liars) sent the message, 0 or 1.
-    #[doc(hidden)]
     fn face(&self) -> u8 {
         0
     }
@@ -418,6 +413,5 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + Send + Sync + 'static {
     }
     /// Makes a [Byzantine node](liars) start equivocating. The engine implements this for every protocol that supports
     /// Byzantine nodes.
-    #[doc(hidden)]
     fn begin_to_lie(&mut self) {}
 }

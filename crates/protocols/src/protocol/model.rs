@@ -29,13 +29,10 @@ pub struct ProtocolModel {
     pub deaf_leader: Option<&'static str>,
     /// Whether the protocol uses Raft's commit rule: only the leader counts replicas, and only for entries of its own
     /// epoch.
-    #[doc(hidden)]
     pub commits_own_epoch: bool,
     /// Whether a node denies its vote to a candidate whose log is less up to date than its own.
-    #[doc(hidden)]
     pub restricts_elections: bool,
     /// Whether a candidate discards its votes after a timeout that never grows.
-    #[doc(hidden)]
     pub has_fixed_vote_deadline: bool,
 }
 
@@ -175,22 +172,16 @@ pub type MessagePhase = (&'static str, &'static [&'static str]);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deadline {
     /// The name of the setting, whose unit is milliseconds.
-    #[doc(hidden)]
     pub setting: &'static str,
     /// Whether the bound applies to the width of the setting's range instead of its minimum.
-    #[doc(hidden)]
     pub is_spread: bool,
     /// The operation that must finish in time. Diagnostics use this text as the subject of "can take".
-    #[doc(hidden)]
     pub what: &'static str,
     /// The number of sequential message delays in the operation.
-    #[doc(hidden)]
     pub messages: u64,
     /// The number of sequential disk writes in the operation.
-    #[doc(hidden)]
     pub writes: u64,
     /// The name of an interval setting whose value is added to the bound.
-    #[doc(hidden)]
     pub interval: Option<&'static str>,
 }
 

@@ -67,7 +67,6 @@ impl NodeSet {
     }
 
     /// Returns this set without `node`.
-    #[doc(hidden)]
     pub fn without(self, node: NodeId) -> NodeSet {
         self.difference(NodeSet::of(node))
     }

@@ -17,7 +17,6 @@ pub struct Backoff {
 
 impl Backoff {
     /// Takes the initial range and the longest wait, in microseconds.
-    #[doc(hidden)]
     pub fn new(first: (u64, u64), longest: u64) -> Backoff {
         Backoff { first, longest }
     }

@@ -20,7 +20,6 @@ mod older_entry;
 mod quorum;
 mod retries;
 mod rounds;
-#[doc(hidden)]
 pub mod stall;
 mod stopped_broadcast;
 mod synchronization;

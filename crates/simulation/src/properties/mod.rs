@@ -10,20 +10,16 @@
 //! - `assumptions` records which assumptions of the timing model and the protocol a run has broken.
 
 mod assumptions;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod history;
 pub mod linearizable;
-#[doc(hidden)]
 pub mod local_rules;
 mod monitor;
 mod name;
 mod newcomers;
 mod observation;
 mod reference_machine;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod rules;
 mod run_history;
-#[doc(hidden)]
 pub mod sentence;
 mod status;
 
@@ -32,7 +28,6 @@ pub use monitor::Monitor;
 pub use name::{Name, NameSet};
 pub use newcomers::Newcomers;
 pub use observation::{Action, Conditions, Moment, Observation, Operation, Reply};
-#[doc(hidden)]
 pub use run_history::ballots::Proposal;
 pub use run_history::primaries::PrimaryVariables;
 pub use run_history::snapshot::HistorySnapshot;

@@ -261,7 +261,6 @@ impl NameSet {
 
     /// Returns the properties that are watched in a run with Byzantine nodes: those of the problem, and the promises
     /// that can be checked from the deliveries and elections of honest nodes alone.
-    #[doc(hidden)]
     pub fn watched_with_byzantine_nodes(info: &ProtocolInfo) -> NameSet {
         let of_honest_nodes = NameSet::of(&[CommittedLogsAgree, ElectionSafety, Leadership, OnePrimaryPerView]);
         NameSet(NameSet::of_problem(info.problem).0 | (NameSet::promised(info).0 & of_honest_nodes.0))

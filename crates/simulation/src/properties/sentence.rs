@@ -114,7 +114,6 @@ fn push_time(out: &mut String, us: u64) {
 }
 
 /// Formats nodes as a list: "n0, n1 and n3".
-#[doc(hidden)]
 pub fn names(nodes: NodeSet) -> String {
     english::and(nodes.iter())
 }

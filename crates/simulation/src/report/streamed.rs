@@ -45,7 +45,6 @@ impl<'a> StreamedReport<'a> {
     }
 
     /// Returns the brief report, showing the first broken assumption whose text satisfies `is_blamed`.
-    #[doc(hidden)]
     pub fn brief_json_blaming(&self, is_blamed: impl Fn(&str) -> bool) -> String {
         let mut outline = self.outline.clone();
         outline.assumptions.retain(|assumption| is_blamed(assumption.broken));

@@ -142,7 +142,6 @@ impl Condition {
     }
 
     /// Wraps the condition in a [`Condition::Lasting`] of 1 µs, unless it already is a `Lasting`.
-    #[doc(hidden)]
     pub fn to_lasting(&self) -> Condition {
         match self {
             Condition::Lasting { .. } => self.clone(),
@@ -175,7 +174,6 @@ impl Condition {
     }
 
     /// Returns whether this is an `at_ms` condition, which depends only on the current time.
-    #[doc(hidden)]
     pub fn is_at_ms(&self) -> bool {
         self.moment().is_some()
     }
@@ -225,7 +223,6 @@ impl Condition {
 }
 
 /// Reads a condition on a run with `nodes` nodes.
-#[doc(hidden)]
 pub fn read(json: &Value, path: &Path<'_>, nodes: u8) -> Result<Condition, FieldError> {
     syntax::read(json, path, nodes)
 }

@@ -31,7 +31,6 @@ impl Condition {
     }
 
     /// Returns whether the condition (or its negation, if `holds` is false) is equivalent to "no node leads".
-    #[doc(hidden)]
     pub fn means_no_leader(&self, holds: bool) -> bool {
         match self {
             Condition::Not(part) => part.means_no_leader(!holds),

@@ -246,7 +246,6 @@ pub struct Lateness {
 
 impl Verb {
     /// Returns whether the step makes some messages late, but not all.
-    #[doc(hidden)]
     pub fn delays_only_some(&self) -> bool {
         matches!(self, Verb::Destabilize(lateness) if lateness.share_ppm < super::bounds::MILLION)
     }
@@ -262,7 +261,6 @@ impl Verb {
     }
 
     /// Returns whether this action proposes a value.
-    #[doc(hidden)]
     pub fn is_proposal(&self) -> bool {
         matches!(self, Verb::Propose { .. } | Verb::ProposeOnce { .. })
     }
@@ -352,7 +350,6 @@ impl Stop {
 impl Scenario {
     /// Returns the step that restores the usual delays. An asynchronous network in which some messages are late from the
     /// start returns to that state, because it has no GST.
-    #[doc(hidden)]
     pub fn usual_delays(&self) -> Verb {
         if self.network.model != Model::Asynchronous {
             return Verb::Stabilize;

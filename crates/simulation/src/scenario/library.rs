@@ -133,7 +133,6 @@ pub fn bug(protocol: &str, variant: &str) -> Option<&'static Shipped> {
 const ENDINGS: &[Shipped] = library!["endings/raft-figure-8"];
 
 /// Returns `scenario` with its alternative ending, if its script is that of a built-in scenario that has one.
-#[doc(hidden)]
 pub fn second_ending(scenario: &Scenario) -> Option<Scenario> {
     let original_of = |ending: &Shipped| find(ending.stem.strip_prefix("endings/")?)?.try_scenario().ok();
     let ending =

@@ -251,7 +251,6 @@ fn skip_separators(mut text: &str) -> &str {
 }
 
 /// Returns the byte offset at which the URL at the end of `text` starts.
-#[doc(hidden)]
 pub fn address_start(text: &str) -> usize {
     let is_in_word = |character: char| !character.is_whitespace() && !"\"<>([“".contains(character);
     let word_start = text.trim_end_matches(is_in_word).len();

@@ -12,29 +12,23 @@
 pub mod bounds;
 mod clause;
 pub mod condition;
-#[doc(hidden)]
 pub mod condition_words;
-#[doc(hidden)]
 pub mod control;
 mod defaults;
 mod error;
 mod field_error;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod fields;
 pub mod format;
 mod hidden_variant;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod json;
 mod json_mistakes;
 pub mod library;
 pub mod link;
-#[doc(hidden)]
 pub mod link_text;
 mod link_v1;
 mod loader;
 mod names;
 mod node_name;
-#[doc(hidden)]
 pub mod parse;
 pub mod preset;
 pub mod program;

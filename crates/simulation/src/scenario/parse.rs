@@ -1,7 +1,6 @@
 //! Parses and validates the JSON of a scenario (the definition of a run) and of a recording (a scenario plus the user's
 //! interventions). Every error message starts with the path of the offending field.
 
-#[doc(hidden)]
 pub use super::script::moment;
 
 use super::error::ScenarioError;
@@ -99,7 +98,6 @@ pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, S
 }
 
 /// Reads script steps, and validates them against the nodes and the protocol of `scenario`.
-#[doc(hidden)]
 pub fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<Step>, ScenarioError> {
     let names = Names::of(scenario.protocol);
     let manual = scenario.network.scheduler != Scheduler::Random;
@@ -108,7 +106,6 @@ pub fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<S
 }
 
 /// Reads a scenario. If it embeds a protocol in JavaScript, this thread's loader loads that protocol.
-#[doc(hidden)]
 pub fn scenario(json: &Value) -> Result<Scenario, ScenarioError> {
     scenario_of(json, Lookup::Named(&loader::installed))
 }

@@ -28,13 +28,18 @@ pub fn peek(text: &str) -> Option<Source> {
 }
 
 /// Returns the unvalidated JSON of the recording in a link. A scenario file becomes a recording without user actions.
-#[doc(hidden)]
 pub fn recording(text: &str) -> Result<Value, RecordingError> {
     if link::in_file(text) {
         return link::decode_json(text);
     }
     crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
     Ok(json!({ "engine": super::ENGINE, "scenario": json::parse(text.as_bytes())? }))
+}
+
+/// Returns the id of the protocol that a link or a scenario file names, without running any of that protocol's code.
+pub fn protocol_id(text: &str) -> Option<String> {
+    let recording = recording(text).ok()?;
+    recording["scenario"]["protocol"].as_str().map(str::to_owned)
 }
 
 impl Scenario {

@@ -152,7 +152,6 @@ fn read_time_us(json: &Value, earliest_us: u64) -> Option<u64> {
 }
 
 /// Reads a time in milliseconds with at most three decimal places, as µs.
-#[doc(hidden)]
 pub fn moment(object: &Object<'_>, name: &str) -> Result<Option<u64>, FieldError> {
     object.optional(name, ExpectedTime { earliest_us: 0 }, |json| read_time_us(json, 0))
 }

@@ -108,7 +108,6 @@ impl Clients {
     }
 
     /// Returns whether a client sends its operation again if no answer comes, rather than giving up.
-    #[doc(hidden)]
     pub fn retries(&self, client: ClientId) -> bool {
         self.client(client.0).is_some_and(|client| client.retries)
     }

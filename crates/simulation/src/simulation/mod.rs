@@ -22,7 +22,6 @@ mod queue;
 mod random;
 pub(crate) mod role_binder;
 mod script;
-#[doc(hidden)]
 pub mod step_failure;
 mod step_notes;
 mod timeline;

@@ -46,7 +46,6 @@ impl Random {
     }
 
     /// Draws one of `items`, which must not be empty.
-    #[doc(hidden)]
     pub fn one_of<T: Copy>(&mut self, items: &[T]) -> T {
         items[self.below(items.len() as u64) as usize]
     }

@@ -112,13 +112,11 @@ impl Event {
     }
 
     /// Returns whether a client sends a command that it has sent before.
-    #[doc(hidden)]
     pub fn is_repeated_request(&self) -> bool {
         self.kind == EventKind::Ask && self.aux & Event::REPEATED != 0
     }
 
     /// Returns whether a client sends a command to a node that does not respond.
-    #[doc(hidden)]
     pub fn is_unheard_request(&self) -> bool {
         self.kind == EventKind::Ask && self.aux & Event::UNHEARD != 0
     }

@@ -199,7 +199,6 @@ impl World {
 
     /// Returns whether the user can still act. An action resumes an ended run, unless it reached the event limit or a
     /// handler failed.
-    #[doc(hidden)]
     pub fn accepts_actions(&self) -> bool {
         !self.at_event_limit() && self.failure().is_none()
     }
@@ -399,7 +398,6 @@ impl World {
     }
 
     /// Appends a step to the script, and resumes the run if it had run out of events.
-    #[doc(hidden)]
     pub fn append_step(&mut self, step: Step) {
         Arc::make_mut(&mut self.scenario).script.push(step);
         self.ended.take_if(|ended| *ended == EndReason::Idle);

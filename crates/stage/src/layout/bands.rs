@@ -90,11 +90,9 @@ pub struct CommitLine {
     /// Whether the side is stalled, so that it cannot commit anything.
     pub stands_still: bool,
     /// The number of columns before it.
-    #[doc(hidden)]
     pub after: usize,
     /// The index of the side whose label is at the top of this line. A side has additional, unlabelled lines if the two
     /// copies (twins) of a Byzantine node commit independently.
-    #[doc(hidden)]
     pub labelled: Option<usize>,
 }
 

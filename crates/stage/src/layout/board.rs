@@ -19,8 +19,8 @@ use super::work::WorkArea;
 use super::{network, parked, ring, tray};
 use crate::detail::Topic;
 use crate::evidence::Fact;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::logs::overview::Overview;
 
@@ -66,7 +66,6 @@ pub struct Board {
     pub legend: Legend,
     pub gutter: Gutter,
     /// The extent of each tile and each segment of stripes, from left to right.
-    #[doc(hidden)]
     pub spans: Vec<Span>,
 }
 

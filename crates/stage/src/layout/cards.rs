@@ -66,7 +66,6 @@ pub struct Card {
     pub area: Rect,
     pub face: CardLabel,
     /// The areas of its sign, title, kinds and sender.
-    #[doc(hidden)]
     pub parts: [Rect; 4],
     /// The IDs of the messages that it represents. A card with a sign represents exactly one.
     pub messages: Vec<u32>,

@@ -7,8 +7,8 @@ use super::gutter::{ClientPath, Gutter};
 use super::row::Row;
 use super::sizes::{self, COMPACT_CLIENTS_WIDTH, Room, Sizes};
 use crate::detail::Topic;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::ClientId;
+use consensus_engine::sorting::CompactSort;
 use consensus_narration::command::client::Client;
 use consensus_narration::command::words;
 use consensus_views::colour::COLOURS;
@@ -42,7 +42,6 @@ pub struct ClientBox {
     pub colour: u8,
     /// Whether the client has waited unusually long or for a node that has crashed, or has read a stale value.
     pub is_held_up: bool,
-    #[doc(hidden)]
     pub id: ClientId,
 }
 

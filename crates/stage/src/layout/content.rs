@@ -11,8 +11,8 @@ use crate::inboxes::Inboxes;
 use crate::links::Links;
 use crate::log_labels::LogLabels;
 use crate::words::is_of_client;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, Problem};
+use consensus_engine::sorting::CompactSort;
 use consensus_narration::command::CommandView;
 use consensus_narration::command::client::Client;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
@@ -26,7 +26,6 @@ use consensus_views::state::violation::BrokenGuarantee;
 use consensus_views::text;
 
 /// The maximum number of nodes for which the rows are tall enough to show text.
-#[doc(hidden)]
 pub const NAMED: usize = 9;
 
 /// The maximum width of a command's name, as a multiple of the font size. Longer names are truncated.
@@ -79,20 +78,15 @@ pub struct Content<'a> {
     /// Recently shown legend entries, which are kept so that the legend does not flicker.
     pub earlier_entries: &'a [Entry],
     /// The labels of the columns and the entries. An exported figure has none here, because it draws its own.
-    #[doc(hidden)]
     pub labels: Option<&'a LogLabels>,
     /// Whether details are folded away before the page has to scroll.
     pub fits_window: bool,
     /// The entries that have no column. An exported figure has none here, because it places them by itself.
-    #[doc(hidden)]
     pub overview: Option<&'a Overview>,
-    #[doc(hidden)]
     pub detail: Detail,
     /// The state of the links. With it, the nodes form a ring, and the links are drawn.
-    #[doc(hidden)]
     pub links: Option<&'a Links>,
     /// The messages that the nodes of a broadcast have received, but may not deliver yet.
-    #[doc(hidden)]
     pub held_back: &'a [HeldBack],
     pub(super) folding: Folding,
     /// The arrangement of the nodes, once the layout has chosen it.

@@ -8,8 +8,8 @@ use super::gutter::Gutter;
 use super::row::Row;
 use super::sizes::{Room, Sizes};
 use super::twins;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::NodeId;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::geometry::Rect;
 
 /// The maximum diameter of a node, and the width of the column that shows its role, px.
@@ -19,7 +19,6 @@ const ROLE_WIDTH: f64 = 118.0;
 const MIN_LEGIBLE_NODE_SIZE: f64 = 33.0;
 
 /// A fixed arrangement of rows of equal height, without gaps between them.
-#[doc(hidden)]
 pub struct Places<'a> {
     /// The node and the twin of each row, from top to bottom. Twin 1 is the second copy of a Byzantine node, and its
     /// row stays empty while the node is honest.
@@ -32,7 +31,6 @@ pub struct Places<'a> {
 
 impl Board {
     /// Lays out the rows as `places` prescribes, without text notes.
-    #[doc(hidden)]
     pub fn fixed(content: &Content<'_>, room: Room, places: &Places<'_>) -> Board {
         let Places { order, gutter: gutter_width, row: row_height } = *places;
         let board = Board::of(content, room);

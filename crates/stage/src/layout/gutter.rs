@@ -88,7 +88,6 @@ impl Gutter {
     }
 
     /// Returns whether the nodes form a ring.
-    #[doc(hidden)]
     pub fn is_ring(&self) -> bool {
         self.lanes.as_ref().is_some_and(|lanes| lanes.senders.is_none())
     }

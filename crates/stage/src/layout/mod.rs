@@ -55,24 +55,18 @@ pub use clients::ClientBox;
 pub use commands::StateBox;
 pub use consensus_views::text::{LINE, width as text_width};
 pub use content::Content;
-#[doc(hidden)]
 pub use content::NAMED;
 pub use countdown::Countdown;
-#[doc(hidden)]
 pub use fixed::Places;
-#[doc(hidden)]
 pub use flow::Timer;
 pub use flow::{End, Flow, Label, Mark, Way, WayKind};
 pub use gutter::{ClientPath, Gutter};
-#[doc(hidden)]
 pub use lanes::Lane;
 pub use legend::Legend;
 pub use legend_entry::{Entry, Sample};
-#[doc(hidden)]
 pub use parked::Parked;
 pub use roles::{RoleKind, RoleLine};
 pub use row::Row;
-#[doc(hidden)]
 pub use scale::{Part, Span};
 pub use sizes::{Room, Sizes};
 pub use tallies::PlacedTally;

@@ -11,7 +11,6 @@ const MIN_DRAG: f64 = 40.0;
 
 impl Flow {
     /// Returns the ends of the link that is nearest to `at`, the lower one first, if one is within `max_distance`.
-    #[doc(hidden)]
     pub fn link_at(&self, at: Point, max_distance: f64) -> Option<(NodeId, NodeId)> {
         let lane = self.lanes.iter().min_by(|one, other| one.distance(at).total_cmp(&other.distance(at)))?;
         (lane.distance(at) <= max_distance).then_some((lane.from.min(lane.to), lane.from.max(lane.to)))
@@ -21,7 +20,6 @@ impl Flow {
 impl Gutter {
     /// Returns the smaller of the two groups into which the line through `start` and `end` divides the nodes. Returns
     /// `None` if the drag is too short, or leaves all nodes on one side.
-    #[doc(hidden)]
     pub fn split(&self, start: Point, end: Point) -> Option<NodeSet> {
         let is_on_left = |node: &NodeId| {
             let centre = self.discs[node.index()].middle();

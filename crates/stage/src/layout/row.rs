@@ -39,10 +39,8 @@ pub struct Row {
     pub role: Vec<RoleLine>,
     pub role_area: Rect,
     pub inbox: Inbox,
-    #[doc(hidden)]
     pub countdown: Option<Countdown>,
     /// The messages that the node holds back.
-    #[doc(hidden)]
     pub parked: Vec<Parked>,
     /// The facts about the node that do not fit into the row.
     pub(crate) unplaced: Vec<Fact>,

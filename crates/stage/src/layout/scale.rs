@@ -2,7 +2,7 @@
 //! This module is internal to the playground.
 
 use super::sizes::Sizes;
-use consensus_engine::internal::CompactSort;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::protocols::logs::STRIPES_PER_COLUMN;
 use consensus_views::protocols::logs::overview::{Overview, Segment, UNCOMMITTED_PARTS};
 

@@ -107,7 +107,6 @@ pub struct Room {
     /// The size of the smallest font.
     pub font: f64,
     /// The width that an open side panel has taken. The nodes are placed as if it were closed.
-    #[doc(hidden)]
     pub panel: f64,
 }
 
@@ -189,7 +188,6 @@ pub struct Sizes {
     /// The width of the roles' column.
     pub role: f64,
     /// The width of the name with which a row repeats its node's, or 0.
-    #[doc(hidden)]
     pub row_name: f64,
     /// The width of the pending work at the right end of a row, and its font size.
     pub work: f64,
@@ -489,7 +487,6 @@ impl Sizes {
     }
 
     /// Returns the form of tag that fits on a cell.
-    #[doc(hidden)]
     pub fn tag_form(&self) -> TagForm {
         if self.term_beside {
             TagForm::EpochOnly
@@ -513,7 +510,6 @@ impl Sizes {
     }
 
     /// Returns whether a cell has a line to spare for its term.
-    #[doc(hidden)]
     pub fn has_line_for_term(&self, font: f64) -> bool {
         self.cell >= TWO_LINE_CELL_HEIGHT * font
     }

@@ -5,10 +5,10 @@
 //! kinds of fault an assumption rules out.
 
 use super::Culprit;
-use consensus_engine::internal::Control;
 use consensus_engine::properties::Assumption::{self, *};
 use consensus_engine::protocol::SettingValue;
 use consensus_engine::protocol::liars::{LIARS, is_byzantine_setting};
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Disk, Model, Network, Recording, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;

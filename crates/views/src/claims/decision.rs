@@ -14,7 +14,6 @@ pub enum DuelClaim {
 }
 
 impl DuelClaim {
-    #[doc(hidden)]
     pub fn sentence(&self) -> String {
         match *self {
             DuelClaim::Preempt(rivals) => format!(

@@ -6,11 +6,9 @@
 //! that neither the user nor the scenario's script intervenes.
 
 pub mod broadcast;
-#[doc(hidden)]
 pub mod change;
 pub mod decision;
 pub mod liars;
-#[doc(hidden)]
 pub mod limit;
 pub mod log;
 pub mod network;
@@ -18,9 +16,7 @@ pub mod nodes;
 pub mod order;
 pub mod paxos;
 pub mod rounds;
-#[doc(hidden)]
 pub mod stall;
-#[doc(hidden)]
 pub mod statement;
 pub mod verdict;
 
@@ -34,8 +30,6 @@ pub use nodes::NodeClaim;
 pub use order::OrderClaim;
 pub use paxos::PaxosClaim;
 pub use rounds::RoundClaim;
-#[doc(hidden)]
 pub use stall::StallClaim;
-#[doc(hidden)]
 pub use statement::Statement;
 pub use verdict::Verdict;

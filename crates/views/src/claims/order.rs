@@ -37,19 +37,14 @@ pub enum OrderClaim {
     /// have delivered two messages in opposite orders.
     Skipped(usize),
     /// The broadcast promises this order, and all deliveries so far have kept it. `None` if it promises no order.
-    #[doc(hidden)]
     Holds(Option<Order>),
     /// This many messages have been delivered by these crashed nodes, and by no node that is up.
-    #[doc(hidden)]
     OnlyAtCrashed { nodes: NodeSet, messages: usize },
     /// Explains the order that the broadcast promises.
-    #[doc(hidden)]
     Definition(Option<Order>),
     /// These deliveries do not keep an order that the broadcast does not promise.
-    #[doc(hidden)]
     Lacks(Counterexample),
     /// The sender of the prelude's reply had not delivered the question, because a fault held that up.
-    #[doc(hidden)]
     NoReply,
 }
 
@@ -74,7 +69,6 @@ impl OrderClaim {
     }
 
     /// Returns [`OrderClaim::NoReply`] if a node has delivered the reply first, despite causal or total order.
-    #[doc(hidden)]
     pub fn no_reply(world: &World) -> Option<OrderClaim> {
         const MAX_SEARCHED: usize = 64;
         if Order::promised_by(world.scenario().protocol) < Some(Order::Causal) {

@@ -7,9 +7,7 @@
 pub mod cuts;
 pub(crate) mod models;
 pub(crate) mod promise;
-#[doc(hidden)]
 pub mod steps;
-#[doc(hidden)]
 pub mod subjects;
 mod timing;
 pub mod words;

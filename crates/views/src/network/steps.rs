@@ -64,7 +64,6 @@ pub fn start_adversary(world: &World) -> Option<Verb> {
 }
 
 /// Returns the step that adds an adversary in any model, or that frees one from Δ again after GST.
-#[doc(hidden)]
 pub fn add_adversary(world: &World) -> Option<Verb> {
     let model = world.network().config().model;
     let is_after_gst = model == Model::PartiallySynchronous && !world.is_unstable();

@@ -60,7 +60,6 @@ pub(crate) fn lapse(cause: LapseCause) -> String {
 }
 
 /// Returns the cause of a lapse as a clause that names no node.
-#[doc(hidden)]
 pub fn lapse_without_node(cause: LapseCause) -> &'static str {
     match cause {
         LapseCause::Cut => "a link was cut",
@@ -98,7 +97,6 @@ pub fn note(
 }
 
 /// The parts of a [`note`], in their order.
-#[doc(hidden)]
 #[non_exhaustive]
 pub struct Note {
     pub warning: Option<&'static str>,
@@ -106,7 +104,6 @@ pub struct Note {
     pub unpromised_progress: Option<&'static str>,
 }
 
-#[doc(hidden)]
 pub fn note_parts(protocol: &ProtocolInfo, timing: Timing, outlook: Option<Outlook>) -> Option<Note> {
     let timing_text =
         if matches!(timing, Timing::Ended { .. } | Timing::Unenforced) { self::timing(timing) } else { None };

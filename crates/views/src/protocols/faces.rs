@@ -76,7 +76,6 @@ impl TwinStates {
 }
 
 /// Works like [`SideNote::of`], but counts the second twins as leaders too.
-#[doc(hidden)]
 pub fn side_note(cluster: &Cluster, twins: Option<&TwinStates>, side: &Side, problem: Problem) -> Option<SideNote> {
     let mut note = SideNote::of(cluster, side, problem)?;
     let leads_side = |twin: &SecondFace| twin.node.status == Status::Leads && side.nodes.contains(twin.node.id);

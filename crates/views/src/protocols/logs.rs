@@ -5,7 +5,6 @@
 
 mod builder;
 mod columns;
-#[doc(hidden)]
 pub mod overview;
 
 use crate::colour::Names;
@@ -17,9 +16,7 @@ use overview::Overview;
 use std::rc::Rc;
 
 pub use super::style::EntryStyle;
-#[doc(hidden)]
 pub use builder::LogsBuilder;
-#[doc(hidden)]
 pub use columns::STRIPES_PER_COLUMN;
 
 /// The minimum capacity of [`Logs::of`].
@@ -126,13 +123,11 @@ impl Logs {
     }
 
     /// Describes the entries outside `columns`. `capacity` is the number of columns that tiles and stripes share.
-    #[doc(hidden)]
     pub fn overview(perspective: &Perspective<'_>, cluster: &Cluster, columns: &[u64], capacity: u64) -> Overview {
         LogsBuilder::new(perspective, cluster).overview(columns, capacity)
     }
 
     /// Returns whether indexes are left out between a column and the one before it.
-    #[doc(hidden)]
     pub fn skips_before(&self, column: usize) -> bool {
         column > 0 && self.columns.get(column).is_some_and(|index| *index > self.columns[column - 1] + 1)
     }

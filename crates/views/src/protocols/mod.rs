@@ -10,17 +10,14 @@ pub mod faces;
 pub mod facts;
 pub mod floodset;
 pub mod floodset_log;
-#[doc(hidden)]
 pub mod label;
 pub mod lamport;
 pub mod logs;
 pub mod multi_paxos;
-#[doc(hidden)]
 pub mod narration;
 pub mod neutral;
 pub mod past;
 pub mod paxos;
-#[doc(hidden)]
 pub mod payload;
 pub mod pbft;
 pub mod picture;
@@ -29,7 +26,6 @@ pub mod sequencer;
 mod style;
 #[cfg(test)]
 mod tutorial;
-#[doc(hidden)]
 pub mod view;
 pub mod vr;
 pub mod words;
@@ -74,7 +70,6 @@ static VIEWS: &[&ProtocolView] = &[
 ];
 
 /// Returns the view of a protocol, or the neutral one.
-#[doc(hidden)]
 pub fn view(protocol: &ProtocolInfo) -> &'static ProtocolView {
     registered_view(protocol).unwrap_or(&neutral::VIEW)
 }
@@ -84,7 +79,6 @@ fn registered_view(protocol: &ProtocolInfo) -> Option<&'static ProtocolView> {
 }
 
 /// Returns what identifies an entry in the log of a protocol.
-#[doc(hidden)]
 pub fn identity(protocol: &AnyProtocol) -> Identity {
     if view(protocol).decides_by_position || commits_all_to_all(protocol) {
         Identity::Command
@@ -95,7 +89,6 @@ pub fn identity(protocol: &AnyProtocol) -> Identity {
 
 /// Returns whether a kind of message is one of a protocol's [votes](ProtocolView::votes), or `None` if the protocol has
 /// no view.
-#[doc(hidden)]
 pub fn is_vote(protocol: &ProtocolInfo, kind: &MessageKind) -> Option<bool> {
     Some(registered_view(protocol)?.votes.contains(&kind.name))
 }

@@ -4,10 +4,10 @@
 //! explains a step ([`ToldRule`]). `beats::template` lists the placeholders; `{0}` to `{9}` are the operands of a rule.
 //! A *broken variant* is a version of a protocol that deliberately omits a rule.
 
-use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocol::pseudocode::{Rule, TypedRule, operand_count};
 use consensus_engine::simulation::World;
+use consensus_engine::trace::TraceMessage;
 
 /// The narration templates of one protocol. If `phrases` is empty, generic text is derived from each message's purpose.
 pub struct Narration {

@@ -47,7 +47,6 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
 
 /// Guesses from its name whether a message kind is a vote. For a user-written protocol the name is the only hint,
 /// because votes and promises declare the same `Purpose`.
-#[doc(hidden)]
 pub fn is_named_as_vote(kind: &MessageKind) -> bool {
     kind.reply && kind.name.contains("Vote")
 }

@@ -6,9 +6,9 @@ use crate::protocols::{self, label::Labelled, neutral};
 use crate::state::names::name_value;
 use crate::state::run;
 use crate::text::shortened;
-use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, MessageKind, NodeId, Problem, Purpose};
 use consensus_engine::simulation::World;
+use consensus_engine::trace::TraceMessage;
 
 // A list of commands that exceeds either limit is replaced by a count.
 const MAX_LISTED_COMMANDS: usize = 4;
@@ -19,7 +19,6 @@ fn command_name(world: &World, command: Command) -> String {
 }
 
 /// Lists `commands` by name, or returns a count such as "7 entries" if the list would be too long.
-#[doc(hidden)]
 pub fn commands(world: &World, commands: &[Command]) -> String {
     let names: Vec<String> =
         commands.iter().take(MAX_LISTED_COMMANDS).map(|command| command_name(world, *command)).collect();
@@ -34,7 +33,6 @@ pub fn commands(world: &World, commands: &[Command]) -> String {
 }
 
 /// Returns the generic parts of a message's label: its epoch, its commands, and whether it grants or rejects a request.
-#[doc(hidden)]
 pub fn parts(world: &World, kind: &MessageKind, contents: &Contents) -> Vec<String> {
     let carried: Vec<Command> = contents.commands.iter().map(|(_, command)| *command).collect();
     let mut parts = Vec::from_iter(epoch(world, contents));
@@ -55,7 +53,6 @@ pub fn parts(world: &World, kind: &MessageKind, contents: &Contents) -> Vec<Stri
 }
 
 /// Works like [`parts`], but labels a vote with its candidate in elections where nodes can change their votes.
-#[doc(hidden)]
 pub fn of(world: &World, kind: &MessageKind, message: &TraceMessage) -> Vec<String> {
     let voting = protocols::view(world.scenario().protocol).narration.voting.as_ref();
     if message.contents.purpose == Purpose::AskToLead
@@ -69,7 +66,6 @@ pub fn of(world: &World, kind: &MessageKind, message: &TraceMessage) -> Vec<Stri
 
 /// Returns the key fields that are shown after a message's name, such as its term and log index. The protocol chooses
 /// them, and [`parts`] is the fallback.
-#[doc(hidden)]
 pub fn key_fields(
     world: &World,
     kind: &MessageKind,
@@ -86,7 +82,6 @@ pub fn key_fields(
 }
 
 /// Returns the fields of the message with this id, or none if it is not in flight.
-#[doc(hidden)]
 pub fn fields_in_flight(world: &World, id: u32) -> Fields {
     let Some((slot, _)) = world.in_flight().find(|(_, flight)| flight.id == id) else { return Fields::new() };
     let fields = world.cluster().message_data(slot);
@@ -99,7 +94,6 @@ pub fn fields_in_flight(world: &World, id: u32) -> Fields {
 }
 
 /// Formats the epoch of a message in the protocol's terminology, as in "term 2". Returns `None` if it has no epoch.
-#[doc(hidden)]
 pub fn epoch(world: &World, contents: &Contents) -> Option<String> {
     if contents.epoch == 0 {
         return None;
@@ -109,14 +103,12 @@ pub fn epoch(world: &World, contents: &Contents) -> Option<String> {
 }
 
 /// Returns the parts that are not empty as a list in parentheses, or nothing if all are empty.
-#[doc(hidden)]
 pub fn in_parentheses(parts: &[&str]) -> String {
     let parts: Vec<&str> = parts.iter().copied().filter(|part| !part.is_empty()).collect();
     if parts.is_empty() { String::new() } else { format!("({})", parts.join(", ")) }
 }
 
 /// Returns the verb for a delivery, and its meaning in the legend.
-#[doc(hidden)]
 pub fn delivers(problem: Problem) -> (&'static str, &'static str) {
     match problem {
         Problem::Replication => ("commits", "first to commit"),

@@ -10,10 +10,10 @@ use crate::claims::OrderClaim;
 use crate::claims::log::Election;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
-use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{Datum, NodeId};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
+use consensus_engine::trace::TraceMessage;
 
 /// How the page presents one protocol. `neutral::VIEW` has a default for every field.
 pub struct ProtocolView {
@@ -28,7 +28,6 @@ pub struct ProtocolView {
     /// carries.
     pub vote: Option<fn(&Labelled<'_>) -> Option<String>>,
     /// Returns whether the candidate of a vote has lost fewer elections in a row than the vote's sender.
-    #[doc(hidden)]
     pub has_fewer_losses: fn(&World, NodeId, &TraceMessage) -> bool,
     /// Returns the label and display format of a message field. With `None`, only the field's name is shown.
     pub field: fn(&str) -> Option<(&'static str, FieldKind)>,
@@ -41,7 +40,6 @@ pub struct ProtocolView {
     /// Whether each log index is decided independently of the earlier ones, as in Multi-Paxos.
     pub decides_by_position: bool,
     /// Whether messages identify an entry by its epoch and a counter within that epoch, as in Zab.
-    #[doc(hidden)]
     pub has_zxids: bool,
     /// The variables whose history `picture` needs; see [`Past`].
     pub recorded: &'static [&'static str],
@@ -57,7 +55,6 @@ pub struct ProtocolView {
     /// time, so `work` must give each node a tally of them.
     pub all_to_all: &'static [&'static str],
     /// The one among those in which a command first leaves its node. It is drawn to all receivers unless it is empty.
-    #[doc(hidden)]
     pub batch_message: Option<&'static str>,
     /// The replies that grant or reject a vote. Their names do not say which, so labels add the answer.
     pub votes: &'static [&'static str],
@@ -79,7 +76,6 @@ pub struct ProtocolView {
 
 /// A button that opens a built-in scenario of the same protocol.
 #[derive(Clone, Copy)]
-#[doc(hidden)]
 pub struct Demonstration {
     pub label: &'static str,
     pub scenario: &'static str,

@@ -24,7 +24,6 @@ pub struct Chip {
 }
 
 impl Chip {
-    #[doc(hidden)]
     pub fn new(name: impl Into<String>, detail: impl Into<String>, colour: Option<u8>, look: EntryStyle) -> Chip {
         Chip { name: name.into(), detail: detail.into(), colour, look, is_tossed: false }
     }
@@ -74,7 +73,6 @@ pub struct Work {
     /// What the tallies are about: the name of a command, or a round.
     pub subject: Option<String>,
     /// What the node is doing, in a few plain words. The stage shows them even while it hides the rest.
-    #[doc(hidden)]
     pub step: Option<String>,
 }
 

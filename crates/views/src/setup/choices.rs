@@ -24,7 +24,6 @@ pub fn run_of(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64
 
 /// Returns the scenario of [`run_of`], but skips the steps that may need a simulation: finding the opening time,
 /// provoking a disagreement and adding a prelude.
-#[doc(hidden)]
 pub fn scenario_in_model(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
     let mut scenario = base_scenario(protocol, model, nodes, seed);
     let late = LateMessages::usual(&scenario);

@@ -88,7 +88,6 @@ fn advance_to_byzantine_start(recording: Recording) -> Recording {
 
 /// Makes `node` the only Byzantine node, starting at `from_ms`. The higher-numbered half of the other nodes hears its
 /// second twin.
-#[doc(hidden)]
 pub fn add(scenario: &mut Scenario, node: NodeId, from_ms: u64) {
     remove(scenario);
     for (setting, value) in [(LIARS, 1), (FIRST_LIAR, node.0.into()), (LIE_FROM_MS, from_ms)] {
@@ -97,13 +96,11 @@ pub fn add(scenario: &mut Scenario, node: NodeId, from_ms: u64) {
 }
 
 /// Makes all nodes honest.
-#[doc(hidden)]
 pub fn remove(scenario: &mut Scenario) {
     scenario.settings.retain(|(name, _)| !is_byzantine_setting(name));
 }
 
 /// Returns the number of events so far that happened before any node turned Byzantine.
-#[doc(hidden)]
 pub fn honest_events(world: &World) -> u32 {
     let later = world.trace().events.iter().rev().take_while(|event| event.at >= world.byzantine_config().from_us);
     world.events() - later.count() as u32

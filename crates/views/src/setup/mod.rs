@@ -1,7 +1,6 @@
 //! Builds the scenario that the page shows on load, and applies the user's changes to a scenario: its protocol,
 //! network, size and settings.
 
-#[doc(hidden)]
 pub mod by_hand;
 mod choices;
 pub mod delays;
@@ -9,7 +8,6 @@ mod families;
 pub mod liars;
 mod networks;
 pub(crate) mod prelude;
-#[doc(hidden)]
 pub mod restart;
 pub mod setting_words;
 pub mod words;
@@ -18,12 +16,10 @@ pub use crate::network::promise::{Liveness, Lost, Needs, Promise, Safety};
 pub use crate::network::steps::{
     beyond_timeouts, destabilize, network_step, stabilize, start_adversary, stop_adversary,
 };
-#[doc(hidden)]
 pub use choices::scenario_in_model;
 pub use choices::{first_run, has_faults, resized, run_of, with_model, with_protocol};
 pub use families::Family;
 pub use networks::{LateMessages, MODELS, set_late_messages};
-#[doc(hidden)]
 pub use networks::{first_suspicion, insert_step, opens_at, steps_with_times};
 
 use consensus_engine::protocol::{Problem, Setting, SettingKind, SettingValue};
@@ -110,13 +106,11 @@ pub fn set(scenario: &mut Scenario, name: &'static str, value: SettingValue) {
 }
 
 /// Returns the value that the scenario itself gives a setting.
-#[doc(hidden)]
 pub fn explicit_value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
     scenario.settings.iter().find(|(key, _)| *key == name).map(|(_, value)| *value)
 }
 
 /// Returns the explicit value of a setting, or else the protocol's default.
-#[doc(hidden)]
 pub fn effective_value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
     let declared = scenario.protocol.settings.iter().find(|setting| setting.name == name);
     explicit_value(scenario, name).or(declared.map(Setting::default_value))

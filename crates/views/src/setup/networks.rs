@@ -5,11 +5,11 @@
 
 use crate::network::promise::{Promise, Safety};
 use crate::network::steps::beyond_timeouts;
-use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::scenario::{Lateness, Model, Recording, Scenario, Step, Verb, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EventKind;
+use consensus_engine::trace::{TraceEvent, Tracer};
 
 /// The network models, from the strongest timing guarantee to the weakest.
 pub const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous];
@@ -55,7 +55,6 @@ impl LateMessages {
     }
 
     /// Adds the steps that begin and end this period to the scenario's script.
-    #[doc(hidden)]
     pub fn add_to(self, scenario: &mut Scenario) {
         insert_step(scenario, self.from_us, Verb::Destabilize(self.lateness));
         if let Some(for_us) = self.for_us {
@@ -85,14 +84,12 @@ pub fn set_late_messages(scenario: &mut Scenario, late: Option<LateMessages>) {
 }
 
 /// Inserts a step into the script, after any other steps with the same time.
-#[doc(hidden)]
 pub fn insert_step(scenario: &mut Scenario, at_us: u64, verb: Verb) {
     let index = steps_with_times(&scenario.script).take_while(|(at, _)| *at <= at_us).count();
     scenario.script.insert(index, Step { at_us: Some(at_us), verb, optional: false });
 }
 
 /// Pairs each step with its time, µs. A step without a time inherits that of the previous step.
-#[doc(hidden)]
 pub fn steps_with_times(script: &[Step]) -> impl Iterator<Item = (u64, &Step)> {
     script.iter().scan(0, |at, step| {
         *at = step.at_us.unwrap_or(*at);
@@ -174,7 +171,6 @@ fn first_violation(scenario: &Scenario) -> Option<u64> {
 
 /// Returns the time at which playback should start, µs: shortly before the network has a visible effect. Returns `None`
 /// for single-value consensus, which is shown from the beginning.
-#[doc(hidden)]
 pub fn opens_at(scenario: &Scenario) -> Option<u64> {
     let effect_at = match (scenario.protocol.problem, scenario.network.model) {
         (Problem::Consensus, _) => return None,
@@ -191,7 +187,6 @@ pub(super) fn round_down_to_ms(us: u64) -> u64 {
 }
 
 /// Returns the first time from [`OPENS_AT_US`] on at which a follower times out although its leader is up, µs.
-#[doc(hidden)]
 pub fn first_suspicion(scenario: &Scenario) -> Option<u64> {
     let mut tracer = Tracer::new(Session::initial_world(Recording::new(scenario.clone())).ok()?);
     while tracer.world().now() < LATEST_SUSPICION_US {

@@ -3,26 +3,23 @@
 
 use super::networks::{LateMessages, opens_at, round_down_to_ms, steps_with_times};
 use super::{OPENING_US, choices::BEFORE_FAULT_US, liars, prelude};
-use consensus_engine::internal::Control;
-use consensus_engine::internal::replay::{FaultReplay, FaultSchedule, Omission, is_repair};
 use consensus_engine::protocol::liars::ByzantineConfig;
 use consensus_engine::protocol::{Problem, SettingValue};
+use consensus_engine::replay::{FaultReplay, FaultSchedule, Omission, is_repair};
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Model, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 
-#[doc(hidden)]
 pub use crate::state::origin::is_authored;
 
 /// Returns whether the scenario has Byzantine nodes, or steps that [`without_faults`] removes.
-#[doc(hidden)]
 pub fn has_faults(scenario: &Scenario) -> bool {
     scenario.setup().has_byzantine_nodes()
         || steps_with_times(&scenario.script).any(|(at_us, step)| !is_setup(scenario, at_us, &step.verb))
 }
 
 /// Returns whether the scenario has faults, or delays that were set for it, as in a link to a replay.
-#[doc(hidden)]
 pub fn has_own_faults(scenario: &Scenario) -> bool {
     // The page's own late messages are not optional.
     let has_own_delays = |step: &Step| step.verb.changes_stability() && (step.optional || is_authored(scenario));
@@ -42,7 +39,6 @@ fn is_fault(verb: &Verb) -> bool {
 }
 
 /// Returns the scenario with its protocol, nodes, network and inputs, but without faults.
-#[doc(hidden)]
 pub fn without_faults(scenario: &Scenario) -> Scenario {
     let mut clean = scenario.clone();
     if !has_faults(scenario) {
@@ -79,7 +75,6 @@ pub fn with_longer_timeouts(scenario: &Scenario, (name, value): (&'static str, S
 
 /// Repeats `faults` in `clean`, another run that the user has chosen, with playback starting shortly before the first
 /// one. Returns `None` if that would add no fault.
-#[doc(hidden)]
 pub fn with_earlier_faults(faults: &FaultSchedule, clean: &Scenario) -> Option<FaultReplay> {
     let source = faults.source();
     // The time scales must match: single-value consensus takes milliseconds, and the other problems take seconds.
@@ -107,7 +102,6 @@ pub fn with_earlier_faults(faults: &FaultSchedule, clean: &Scenario) -> Option<F
 }
 
 /// Returns a time shortly before the first fault after the run's start, whether that has happened or is still to come.
-#[doc(hidden)]
 pub fn before_first_fault(world: &World) -> Option<u64> {
     if world.network().manual() {
         return None;
@@ -122,7 +116,6 @@ pub fn before_first_fault(world: &World) -> Option<u64> {
 
 /// Works like [`FaultSchedule::replay_on`], but does not list the page's own late messages and proposals as omitted.
 /// Another cluster gets its own prelude.
-#[doc(hidden)]
 pub fn replay_on(faults: &FaultSchedule, target: &Scenario) -> FaultReplay {
     let source = faults.source();
     let usual = usual_scenario(source);

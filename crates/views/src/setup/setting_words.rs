@@ -68,7 +68,6 @@ pub fn label(name: &str) -> String {
 }
 
 /// Replaces the names of a protocol's settings in `text` by their labels, in quotation marks and without units.
-#[doc(hidden)]
 pub fn with_labels(text: &str, protocol: &ProtocolInfo) -> String {
     // A name without an underscore can also be an ordinary word.
     let names = protocol.settings.iter().map(|setting| setting.name).filter(|name| name.contains('_'));

@@ -45,7 +45,6 @@ pub fn promises(model: Model) -> [&'static str; 4] {
 
 /// Describes the guarantees that the protocol lacks in the scenario's network model, if any. The page uses
 /// [`Outlook`](crate::network::Outlook) instead, which also considers what has happened in the run.
-#[doc(hidden)]
 pub fn outside_model(scenario: &Scenario) -> Option<String> {
     let world = consensus_engine::session::Session::try_new(scenario.clone()).ok()?.world().clone();
     let (warning, note) = network::words::note(scenario.protocol, Timing::Kept, Outlook::of(&world, Timing::Kept))?;
@@ -73,11 +72,9 @@ pub fn nodes(nodes: u8) -> String {
     if nodes == 1 { "1 node".to_owned() } else { format!("{nodes} nodes") }
 }
 
-#[doc(hidden)]
 pub const ADD_NODE: &str = "Add a node while the cluster runs";
 
 /// Says how many crashes the scenario's protocol survives on this many nodes, if it works with quorums.
-#[doc(hidden)]
 pub fn survived_crashes(scenario: &Scenario, nodes: u8) -> Option<String> {
     let resized = super::resized(scenario, nodes);
     let nodes = usize::from(resized.nodes);

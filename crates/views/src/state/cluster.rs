@@ -5,10 +5,10 @@
 
 use crate::perspective::{LastSeen, Perspective};
 use crate::state::run;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem};
 use consensus_engine::scenario::{Scenario, Verb};
 use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::sorting::CompactSort;
 
 const MICROS_PER_MS: u64 = 1000;
 /// The role of a node that has won an election, but does not lead yet.
@@ -50,7 +50,6 @@ pub struct Node {
 
 impl Node {
     /// Returns whether the node has won an election, and must bring a quorum up to date before it leads.
-    #[doc(hidden)]
     pub fn is_leader_elect(&self) -> bool {
         self.status == Status::Follows && self.role == ELECTED
     }
@@ -144,7 +143,6 @@ impl Cluster {
     }
 
     /// Returns whether `node` is a stale leader, because another node leads a higher epoch.
-    #[doc(hidden)]
     pub fn is_outdated(&self, node: &Node) -> bool {
         node.status == Status::Leads && self.leaders().first().is_some_and(|newest| node.epoch < newest.epoch)
     }
@@ -160,14 +158,12 @@ impl Cluster {
     }
 
     /// Returns whether all nodes have the same role, so that none of them will ever lead.
-    #[doc(hidden)]
     pub fn has_no_roles(&self) -> bool {
         // Leaderless protocols call every node "node", and a node that is down has no role.
         self.nodes.iter().all(|node| ["", "node"].contains(&node.role))
     }
 
     /// Returns whether a node runs without being a member. A single node's perspective does not reveal that.
-    #[doc(hidden)]
     pub fn is_spare(&self, node: NodeId) -> bool {
         self.perspective.is_none() && !self.members.contains(node)
     }
@@ -242,7 +238,6 @@ fn node_snapshot(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node 
 }
 
 /// Returns the quorum size, or `None` if the protocol has no known one.
-#[doc(hidden)]
 pub fn quorum_size(world: &World) -> Option<usize> {
     let Scenario { protocol, settings, .. } = &**world.scenario();
     // Broadcasts have no quorums, and user-written protocols do not declare theirs.

@@ -1,9 +1,9 @@
 //! Looks up what a node has stored or delivered at a log index (`position`). To *deliver* a command is to hand it to
 //! the node's state machine.
 
-use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::{Delivery, MilestoneKind, World};
+use consensus_engine::trace::TraceEvent;
 
 /// Returns whether `delivery`, which happened in `event`, is the first by any node at its log index.
 pub fn is_first(event: &TraceEvent, delivery: &Delivery) -> bool {
@@ -11,7 +11,6 @@ pub fn is_first(event: &TraceEvent, delivery: &Delivery) -> bool {
 }
 
 /// Returns the command that a node has at a position of its log, or has delivered there.
-#[doc(hidden)]
 pub fn command_at(world: &World, node: NodeId, position: u64) -> Option<Command> {
     let stored = world.cluster().log_entry(node, position).map(|stored| stored.command);
     stored.or_else(|| delivery(world, node, position).map(|delivery| delivery.command))

@@ -13,7 +13,6 @@ pub fn elections(world: &World, now: u64) -> Vec<(NodeId, u64)> {
 /// Works like [`elections`], but for all nodes whose role passes `includes_role`.
 ///
 /// The result is empty in the asynchronous model, and for protocols that are not replicated logs.
-#[doc(hidden)]
 pub fn timeouts(world: &World, now: u64, includes_role: fn(NodeRole) -> bool) -> Vec<(NodeId, u64)> {
     let scenario = world.scenario();
     if scenario.network.model == Model::Asynchronous || scenario.protocol.problem != Problem::Replication {
@@ -34,7 +33,6 @@ pub fn timeouts(world: &World, now: u64, includes_role: fn(NodeRole) -> bool) ->
 }
 
 /// The election timer of a follower or a candidate. This type is internal to the playground.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ElectionTimer {
@@ -48,7 +46,6 @@ pub struct ElectionTimer {
 
 /// Returns the running election timers of a replicated log at the displayed time `now`, µs. Under manual delivery,
 /// only the timers of nodes without a leader count.
-#[doc(hidden)]
 pub fn election_timers(world: &World, now: u64) -> Vec<ElectionTimer> {
     if world.scenario().protocol.problem != Problem::Replication {
         return Vec::new();

@@ -47,7 +47,6 @@ pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
 
 /// Works like [`flights`], but returns only a sample whenever there are thousands. Use it for work that is repeated in
 /// each frame.
-#[doc(hidden)]
 pub fn sample(world: &World) -> impl Iterator<Item = Flight<'_>> {
     one_in(world, sampling_stride(world))
 }
@@ -92,7 +91,6 @@ fn one_in<'a>(world: &'a World, stride: u32) -> impl Iterator<Item = Flight<'a>>
 }
 
 /// Returns whether a message belongs to a sample of one in `stride`, a power of two.
-#[doc(hidden)]
 pub fn is_sampled(flight: &InFlight, stride: u32) -> bool {
     // Consecutive messages belong to one broadcast, so a sample by ID alone could miss a receiver.
     (flight.sent + u32::from(flight.to.0)) & (stride - 1) == 0
@@ -106,7 +104,6 @@ fn receiver_has(world: &World, flight: &InFlight, index: u64) -> bool {
 
 /// Returns the command at `position` in the log that `node` presents to `peer`. A Byzantine node runs as two twins with
 /// separate logs, and each peer hears only one of them.
-#[doc(hidden)]
 pub fn command_shown_to(world: &World, node: NodeId, peer: NodeId, position: u64) -> Option<Command> {
     let hears_second_twin =
         world.byzantine_nodes().contains(node) && world.byzantine_config().audiences[1].contains(peer);
@@ -139,7 +136,6 @@ pub fn matters(world: &World, Flight { flight, contents, .. }: &Flight<'_>) -> b
 }
 
 /// Returns whether a message of a broadcast is a copy of one that its receiver has delivered.
-#[doc(hidden)]
 pub fn is_delivered(world: &World, Flight { flight, contents, .. }: &Flight<'_>) -> bool {
     let delivered = || world.application(flight.to).delivered.iter().map(|delivery| delivery.command);
     run::problem(world) == Problem::Broadcast

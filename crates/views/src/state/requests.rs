@@ -7,11 +7,9 @@ use consensus_engine::simulation::{ClientOperation, Event, EventKind, World};
 const RETRY_FLAG: u8 = 1;
 
 /// The number of most recent events that are searched when tracing a request.
-#[doc(hidden)]
 pub const RECENT_EVENTS: u32 = 50_000;
 
 /// Returns whether `event` is a client's retry after a timeout. Following a redirect does not count.
-#[doc(hidden)]
 pub fn is_retry(event: &Event) -> bool {
     event.kind == EventKind::Ask && event.aux & RETRY_FLAG != 0
 }
@@ -27,7 +25,6 @@ pub fn sent(world: &World) -> impl DoubleEndedIterator<Item = (u32, &str)> {
 }
 
 /// Returns the client operation that was invoked in `event`, if there is one.
-#[doc(hidden)]
 pub fn invoked_in(world: &World, event: u32) -> Option<&ClientOperation> {
     let history = world.clients().history();
     let invocation_event = |operation: &ClientOperation| operation.invoked.1;

@@ -40,7 +40,6 @@ pub fn rests_on_bounds(protocol: &ProtocolInfo) -> bool {
 
 /// Returns the first lapse that breaks an assumption of the model, with that assumption. Within an unstable period, the
 /// model allows every lapse.
-#[doc(hidden)]
 pub fn first_breach(world: &World) -> Option<(Lapse, Assumption)> {
     let is_allowed = |lapse: &Lapse| {
         let end = lapse.to.unwrap_or(u64::MAX);

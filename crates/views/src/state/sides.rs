@@ -66,7 +66,6 @@ impl SideNote {
 
     /// Works like [`SideNote::words`], but counts recovering and paused nodes as up, and gives the active nodes
     /// separately.
-    #[doc(hidden)]
     pub fn label(self, cluster: &Cluster) -> (String, &'static str) {
         let (title, text) = self.words();
         let up: Vec<&Node> =

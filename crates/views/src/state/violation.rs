@@ -4,10 +4,10 @@ use crate::colour;
 use crate::state::deliveries::delivery;
 use crate::state::names::name_commands;
 use crate::state::run;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::properties::{Assumption, Name, Property, Status};
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::simulation::{Delivery, World};
+use consensus_engine::sorting::CompactSort;
 
 pub use super::safety::outside_model;
 
@@ -15,7 +15,6 @@ pub use super::safety::outside_model;
 const MAX_SEARCHED_INDEXES: u64 = 1000;
 
 /// The guarantees whose violation means that two nodes have different logs.
-#[doc(hidden)]
 pub const LOG_AGREEMENT_PROPERTIES: [Name; 2] = [Name::StateMachineSafety, Name::TotalOrder];
 
 /// A property that the run has violated.
@@ -80,7 +79,6 @@ impl BrokenGuarantee {
 }
 
 /// Returns when the logs of two nodes first diverged, in µs, if they have.
-#[doc(hidden)]
 pub fn fork_time(world: &World) -> Option<u64> {
     world.monitor().violated()?;
     let broken = world.properties(None).into_iter().filter_map(as_violation);

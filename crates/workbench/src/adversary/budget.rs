@@ -9,7 +9,7 @@ use crate::description::Description;
 use crate::error::PlanError;
 use crate::program::Loaded;
 use crate::walks::cluster_sizes;
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::{LivenessCondition, MAX_NODES, NodeId, Problem};
 use consensus_engine::scenario::fields::{Object, list, pick};

@@ -11,11 +11,11 @@ use super::handler_summary::HandlerSummary;
 use super::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::limits;
-use consensus_engine::internal::{CompactSort, append_step};
 use consensus_engine::protocol::{Command, NodeId, SettingsError};
 use consensus_engine::scenario::{Action, Recording, Scenario, StateMachine, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, InFlight, Random, World};
+use consensus_engine::sorting::CompactSort;
 use std::collections::VecDeque;
 
 /// A millisecond in µs.
@@ -199,13 +199,13 @@ impl Run {
         self.add_exercise_steps(at_us - 1);
         self.waited_us = self.waited_us.max(at_us);
         // The step is optional, because it can become impossible when shrinking removes other steps.
-        append_step(&mut self.world, Step { at_us: Some(at_us), verb, optional: true });
+        self.world.append_step(Step { at_us: Some(at_us), verb, optional: true });
     }
 
     /// Adds the steps of the exercise that are due by `until_us`, and returns their number.
     pub fn add_exercise_steps(&mut self, until_us: u64) -> usize {
         let due = self.exercise_steps.iter().take_while(|step| step.at_us <= Some(until_us)).count();
-        self.exercise_steps.drain(..due).for_each(|step| append_step(&mut self.world, step));
+        self.exercise_steps.drain(..due).for_each(|step| self.world.append_step(step));
         due
     }
 

@@ -7,7 +7,7 @@ use crate::data::State;
 use crate::reply::{Action, Outcome};
 use crate::rules::AnyRule;
 use consensus_engine::checker::cluster::history_events::HistoryEvent;
-use consensus_engine::checker::internal::{States, Step};
+use consensus_engine::checker::{States, Step};
 use consensus_engine::protocol::{Effect, Fact, LogEntry, NodeId, NodeSummary};
 use std::sync::Arc;
 

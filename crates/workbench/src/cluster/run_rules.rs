@@ -8,7 +8,7 @@ use crate::command;
 use crate::data::State;
 use crate::reply::{Action, Outcome};
 use crate::rules::RunRule;
-use consensus_engine::checker::internal::States;
+use consensus_engine::checker::States;
 use consensus_engine::properties::sentence::names;
 use consensus_engine::protocol::{Command, Effect, Fact, NodeId, NodeSet, majority};
 use std::sync::Arc;

@@ -9,7 +9,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::visit_with;
 use consensus_engine::scenario::Scenario;
 use consensus_player::check::words;
-use consensus_presentation::authoring::internal::Fields;
+use consensus_presentation::authoring::Fields;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use std::rc::Rc;
@@ -65,8 +65,8 @@ impl Report {
     /// Describes the verdict. The dialog does not check per-node rules, so `violated` always names a property.
     fn verdict_text(&self, scenario: &Scenario) -> String {
         match &self.violated {
-            Some(property) => words::internal::violation(property, &Scenario { nodes: self.nodes, ..scenario.clone() }),
-            None => words::internal::sentence(&self.verdict),
+            Some(property) => words::violation(property, &Scenario { nodes: self.nodes, ..scenario.clone() }),
+            None => words::sentence(&self.verdict),
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::browser::library::learner;
 use crate::browser::platform::{address, storage};
 use consensus_engine::learning::Lesson;
 use consensus_presentation::learning::course::pages;
-use consensus_presentation::record::internal::go_to;
+use consensus_presentation::record::progress::go_to;
 use std::cell::Cell;
 
 thread_local! {

@@ -3,8 +3,8 @@
 
 use crate::browser::library::learner;
 use crate::browser::platform::storage;
+use consensus_engine::learning::Stamp;
 use consensus_engine::learning::class::claims;
-use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::scenario::link;
 

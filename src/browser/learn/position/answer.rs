@@ -6,7 +6,7 @@ use crate::browser::learn::actions::position::open_evidence;
 use crate::browser::platform::checker::position::FullSearch;
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::Autoplay;
-use consensus_position::internal::{Answer, Cell, Detail, Effort, Finding, Panel, Position, answer};
+use consensus_position::{Answer, Cell, Detail, Effort, Finding, Panel, Position, answer};
 use consensus_presentation::position::{figure, words};
 use gloo::timers::callback::Timeout;
 use std::cell::OnceCell;

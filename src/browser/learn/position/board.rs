@@ -5,7 +5,7 @@
 //! the user can select: a cell, a node's name, or the button that appends an entry.
 
 use super::editing::{self, Editing, Focus};
-use consensus_position::internal::{Cell, MAX_NODES, Position};
+use consensus_position::{Cell, MAX_NODES, Position};
 use consensus_presentation::position::board::{self, Row, Square};
 use consensus_presentation::position::choices::{Choice, Group, choices};
 use consensus_presentation::position::edit::{Edit, Spot};

@@ -1,7 +1,7 @@
 //! Renders the space–time diagram of broadcasts and deliveries that the user typed.
 
-use consensus_figures::figure::internal::inline_svg;
-use consensus_position::internal::{Answer, Cell, Diagram};
+use consensus_figures::figure::printing::inline_svg;
+use consensus_position::{Answer, Cell, Diagram};
 use consensus_presentation::position::{diagram, words};
 use consensus_views::geometry::px;
 use std::rc::Rc;

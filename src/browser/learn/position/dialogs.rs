@@ -9,7 +9,7 @@ use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::link::Link;
 use crate::route::{Page, Route};
 use consensus_figures::figure::words as figure_words;
-use consensus_position::internal::{Answer, Position};
+use consensus_position::{Answer, Position};
 use consensus_presentation::position::figure::{Shows, sheet};
 use consensus_presentation::position::words;
 use consensus_views::english::upper;

@@ -22,7 +22,7 @@ use crate::route::Page;
 use answer::{Findings, use_answer};
 use board::Annotations;
 use consensus_figures::figure::words::OPEN as MAKE_FIGURE;
-use consensus_position::internal::{Answer, Cell, Position};
+use consensus_position::{Answer, Cell, Position};
 use consensus_presentation::position::editor::{Draft, KINDS};
 use consensus_presentation::position::{figure, words};
 use editing::{Editing, use_editing};

@@ -3,7 +3,7 @@
 use super::editing::{Editing, Focus};
 use crate::browser::platform::dom;
 use crate::browser::widgets::link;
-use consensus_position::internal::Reading;
+use consensus_position::Reading;
 use consensus_presentation::position::words;
 use yew::prelude::*;
 

@@ -8,7 +8,7 @@ use crate::route::{Destination, Dialog, Filter, Layout, Page, Pane, Route};
 use consensus_figures::message_log;
 use consensus_narration::details::Details;
 use consensus_player::compare::Kind;
-use consensus_position::internal::Kind::{Broadcast, Paxos};
+use consensus_position::Kind::{Broadcast, Paxos};
 use consensus_presentation::outline;
 use consensus_presentation::position;
 

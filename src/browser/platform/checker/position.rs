@@ -2,7 +2,7 @@
 //! This search cannot be split into time slices, so it runs only in a web worker.
 
 use super::{Command, Reply, WorkerHandle, encode};
-use consensus_position::internal::{Answer, Position};
+use consensus_position::{Answer, Position};
 use yew::Callback;
 
 /// A search in a dedicated worker. Dropping it terminates the worker.

@@ -13,7 +13,6 @@ use crate::browser::play::actions::menu;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::RunHandlers;
 use crate::route::{Destination, Filter, Page};
-use consensus_engine::internal::accepts_actions;
 use consensus_engine::learning::Challenge;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
@@ -79,7 +78,7 @@ fn advance_to_pending_message(cx: &AppContext) {
 }
 
 fn report_no_effect(cx: &AppContext) {
-    let has_ended = !Playback::of(cx).read(|session, _| accepts_actions(session.world()));
+    let has_ended = !Playback::of(cx).read(|session, _| session.world().accepts_actions());
     let reason = if has_ended { labels::ENDED } else { NO_EFFECT };
     show_error(cx, reason);
 }

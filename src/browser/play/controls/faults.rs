@@ -18,7 +18,7 @@ use consensus_narration::command::input::target_among;
 use consensus_narration::details::Details;
 use consensus_player::controls::{timing_faults, words as labels};
 use consensus_player::network_panel::Turn;
-use consensus_player::player::internal::{dials, end_drag};
+use consensus_player::player::{dials, end_drag};
 use consensus_views::interventions;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use crate::browser::platform::files::JavaScriptError;
 use crate::browser::platform::{download, png};
 use consensus_engine::protocol::{MessageKind, NodeId};
 use consensus_engine::session::Session;
-use consensus_figures::figure::internal::has_storyboard;
+use consensus_figures::figure::printing::has_storyboard;
 use consensus_figures::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, words};
 use consensus_player::player::Player;
 use yew::NodeRef;

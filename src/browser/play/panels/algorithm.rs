@@ -18,7 +18,7 @@ use crate::browser::play::state::PlayState;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, Variant};
 use consensus_engine::scenario::library;
-use consensus_narration::algorithm::internal::with_identifiers;
+use consensus_narration::algorithm::with_identifiers;
 use consensus_narration::algorithm::{
     Access, Algorithm as Model, Block, Change, Line, Reason, Row, Section, Step, preamble, words,
 };

@@ -18,7 +18,7 @@ use consensus_narration::headline::Try;
 use consensus_player::network_panel::chart::TimingChart;
 use consensus_player::network_panel::{Dial, Failover, Turn, Unavailable, chart_words, words};
 use consensus_player::player::changes;
-use consensus_player::player::internal::{self, dials};
+use consensus_player::player::{self, dials};
 use consensus_views::interventions;
 use yew::prelude::*;
 
@@ -65,7 +65,7 @@ pub fn NetworkPanel(&NetworkPanelProps { embed, can_replay }: &NetworkPanelProps
 }
 
 fn end_drag<E>(cx: &AppContext) -> Callback<E> {
-    cx.on_with((), |cx, ()| Playback::of(cx).change(internal::end_drag))
+    cx.on_with((), |cx, ()| Playback::of(cx).change(player::end_drag))
 }
 
 /// Renders a dial, or the reason why it does not apply. A drag, or a series of keys, is one step of Undo.
@@ -112,7 +112,7 @@ fn slider(
 fn growth(cx: &AppContext, growth: Result<bool, Unavailable>) -> Html {
     let onchange = cx.handler(|cx, event| {
         turn_dial(cx, Turn::Growth(dom::checked(&event)));
-        Playback::of(cx).change(internal::end_drag);
+        Playback::of(cx).change(player::end_drag);
     });
     html! {
         <>

@@ -37,7 +37,7 @@ pub fn list(run: &Run, playback: &Playback, properties: &PropertiesView) -> Html
             <li {class}>
                 <span class="mark" aria-hidden="true">{ symbol }</span>
                 <span>{ words::guarantee(line.name) }</span>
-                <em>{ words::internal::status(line, problem) }</em>
+                <em>{ words::status(line, problem) }</em>
                 if let Some(event) = line.event {
                     { jump_button(line.name, event) }
                 }

@@ -9,10 +9,10 @@ use crate::browser::widgets::symbols::{Mark, mark, quorum_dots, value};
 use consensus_engine::protocol::NodeId;
 use consensus_stage::layout::Sizes;
 use consensus_views::english;
-use consensus_views::protocols::paxos::attempts::internal::{
+use consensus_views::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
+use consensus_views::protocols::paxos::attempts::{
     COLUMNS_PER_BALLOT, has_missed_accept, is_last_with_decision, shows_decision,
 };
-use consensus_views::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
 use consensus_views::protocols::paxos::words;
 use yew::prelude::*;
 

@@ -19,7 +19,7 @@ use consensus_presentation::authoring::steps::questions::Offer;
 use consensus_presentation::authoring::steps::{LessonStepError, lesson, slide, texts};
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::deck::Entry;
-use consensus_presentation::deck::internal::Place;
+use consensus_presentation::deck::Place;
 use serde_json::Value;
 use std::rc::Rc;
 

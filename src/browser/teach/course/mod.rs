@@ -15,10 +15,10 @@ use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::storage::use_storage;
 use crate::browser::widgets::field::{Content, TextField};
 use crate::route::{Destination, Page};
-use consensus_engine::learning::internal::is_language_tag;
+use consensus_engine::learning::is_language_tag;
 use consensus_presentation::authoring::{self, Draft};
 use consensus_presentation::collection::Part;
-use consensus_presentation::deck::internal::words::PRINT;
+use consensus_presentation::deck::words::PRINT;
 use consensus_presentation::learning::words::LOADING;
 use consensus_presentation::outline::{Offer, Outline, words};
 use std::rc::Rc;
@@ -106,7 +106,7 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
                 { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
             </p>
             { text_field(key, words::TITLE, "/title", MAX_TITLE_CHARS) }
-            <TextField class="draft-field" label={words::internal::LANGUAGE} value={language}
+            <TextField class="draft-field" label={words::LANGUAGE} value={language}
                 content={Content::Paragraph(1)} validate={validate_language} on_change={set_language} />
             <div class="course-editor">
                 <section aria-label={words::CHOOSE}>
@@ -124,9 +124,5 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
 
 fn validate_language(text: String) -> Result<String, AttrValue> {
     let tag = text.trim();
-    if tag.is_empty() || is_language_tag(tag) {
-        Ok(tag.to_owned())
-    } else {
-        Err(words::internal::NOT_A_LANGUAGE.into())
-    }
+    if tag.is_empty() || is_language_tag(tag) { Ok(tag.to_owned()) } else { Err(words::NOT_A_LANGUAGE.into()) }
 }

@@ -11,7 +11,7 @@ use crate::browser::teach::printed_course;
 use crate::browser::widgets::link::{Link, card};
 use crate::route::{Destination, Page};
 use consensus_engine::scenario::json;
-use consensus_presentation::deck::internal::Deck;
+use consensus_presentation::deck::Deck;
 use consensus_presentation::learning::words::LOADING;
 use consensus_presentation::{authoring, deck, homework, outline};
 use serde_json::Value;
@@ -105,7 +105,7 @@ fn plan_page(cx: &AppContext, name: &str, course: &Course) -> Html {
             <h1>{ &course.title }</h1>
             <p class="onward">
                 <Link class="button" to={Destination::Deck(address.clone(), 0)}>{ words::PRESENT }</Link>
-                <Link class="button second" to={Page::Print(name.to_owned())}>{ deck::internal::words::PRINT }</Link>
+                <Link class="button second" to={Page::Print(name.to_owned())}>{ deck::words::PRINT }</Link>
                 <button type="button" class="button second" onclick={hand_out}>{ words::HAND_OUT_HOMEWORK }</button>
                 <button type="button" class="link" onclick={copy}>{ authoring::challenge::words::COPY }</button>
             </p>

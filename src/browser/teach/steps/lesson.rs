@@ -4,8 +4,8 @@ use super::list::PartList;
 use crate::browser::library::drafts::{Key, edit_draft};
 use crate::browser::teach::draft_field::{Choice, field, fields};
 use consensus_presentation::authoring::Kind;
-use consensus_presentation::authoring::internal::{Fields, LessonFile, StepFile};
 use consensus_presentation::authoring::steps::{lesson, texts, words};
+use consensus_presentation::authoring::{Fields, LessonFile, StepFile};
 use serde_json::{Value, json};
 use yew::prelude::*;
 

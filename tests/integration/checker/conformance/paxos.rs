@@ -6,7 +6,7 @@
 use crate::conformance::paxos_widened::{Instance, Step};
 use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, require_equal};
 use consensus_engine::Scenario;
-use consensus_engine::internal::BallotOwners;
+use consensus_engine::protocols::paxos::owners::Owners as BallotOwners;
 use consensus_protocols::protocols::ballot::Ballot;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;

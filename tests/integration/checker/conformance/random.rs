@@ -1,6 +1,6 @@
 //! Random runs within the scope of the specifications, with crashes aimed at handlers that wait for the disk.
 
-use consensus_engine::internal::trace::Tracer;
+use consensus_engine::trace::Tracer;
 use consensus_engine::{Recording, Scenario, Session, Verb, registry, swarm};
 use consensus_protocols::protocol::Effect;
 use consensus_simulation::scenario::{Disk, Step};

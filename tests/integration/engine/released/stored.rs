@@ -3,8 +3,8 @@
 
 use consensus_engine::learning::deck::{Run, Slide};
 use consensus_engine::learning::grade::grade;
-use consensus_engine::learning::internal::{DeckEntry, DeckFile};
 use consensus_engine::learning::{Challenge, Collection, Deck, Lesson};
+use consensus_engine::learning::{DeckEntry, DeckFile};
 use consensus_engine::scenario::{library, link};
 use consensus_engine::{Recording, Scenario, Session};
 use serde_json::{Value, json};

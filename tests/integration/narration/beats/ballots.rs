@@ -11,7 +11,7 @@ use consensus_figures::figure::{Figure, Kind, Request};
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::past::Past;
 use consensus_views::protocols::paxos::attempts::Attempts;
-use consensus_views::protocols::paxos::attempts::internal::has_missed_accept;
+use consensus_views::protocols::paxos::attempts::has_missed_accept;
 use consensus_views::state::cluster::Cluster;
 use test_support::effort::TestEffort;
 

@@ -6,7 +6,7 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Model, Recording, Scenario, Step, Verb, library};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EventKind;
-use consensus_player::compare::{Comparing, FaultChoice, Kind, Reason, internal, words};
+use consensus_player::compare::{self, Comparing, FaultChoice, Kind, Reason, words};
 use consensus_views::setup;
 use test_support::witness::{self, Witness};
 
@@ -148,7 +148,7 @@ fn a_reason_begins_after_its_cause_and_a_run_that_ends_in_a_stall_has_not_stalle
     assert_eq!((when.as_str(), reason.as_str()), ("From 2.2 to 2.5 s:", "No running node leads."));
     let last = comparing.stalls(2).last().unwrap();
     assert!(last.to == span && !last.is_lasting, "{last:?}");
-    let title = internal::headline(&comparing, Kind::Networks).0;
+    let title = compare::headline(&comparing, Kind::Networks).0;
     assert!(title.ends_with("stalls repeatedly in the asynchronous network."), "{title}");
 }
 
@@ -156,15 +156,15 @@ fn a_reason_begins_after_its_cause_and_a_run_that_ends_in_a_stall_has_not_stalle
 fn a_run_says_so_if_its_crash_finds_no_leader() {
     let crash = FaultChoice::Crash.applied_to(Recording::new(setup::opening())).unwrap();
     let networks = compared(crash.clone(), Kind::Networks);
-    let [missed] = &internal::missed_faults(&networks, 2)[..] else { panic!("the asynchronous run has no leader") };
-    let (when, why) = internal::missed_fault(missed);
+    let [missed] = &compare::missed_faults(&networks, 2)[..] else { panic!("the asynchronous run has no leader") };
+    let (when, why) = compare::missed_fault(missed);
     assert_eq!(format!("{when} {why}"), "At 2.2 s: No running node leads at this moment, so none crashes.");
     for comparing in [networks, compared(crash, Kind::Protocols)] {
         for (index, bar) in comparing.comparison.bars.iter().enumerate() {
             let mut session = Session::try_new((*bar.scenario).clone()).unwrap();
             session.advance(2_500_000);
             let crashes = session.world().trace().events.iter().any(|event| event.kind == EventKind::Crash);
-            assert_eq!(internal::missed_faults(&comparing, index).is_empty(), crashes, "{}", bar.scenario.protocol.id);
+            assert_eq!(compare::missed_faults(&comparing, index).is_empty(), crashes, "{}", bar.scenario.protocol.id);
         }
     }
 }
@@ -217,7 +217,7 @@ fn the_crash_of_a_leader_stops_only_lamport_for_ever() {
     assert!(session.perform(Verb::Crash { node }));
     let comparing = compared(session.recording(), Kind::Protocols);
     assert_eq!(
-        internal::headline(&comparing, Kind::Protocols).0,
+        compare::headline(&comparing, Kind::Protocols).0,
         "Raft stalls for a while. One other protocol stays stalled."
     );
     let comparison = comparing.comparison;
@@ -238,7 +238,7 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
         let title = words::headline(&comparing.comparison, Kind::Protocols).0;
         let protocols = comparing.comparison.bars.iter().map(|bar| bar.scenario.protocol);
         let crash_tolerant = protocols.filter(|protocol| !protocol.tolerates_byzantine_faults());
-        let forked = consensus_engine::internal::english::and(crash_tolerant.map(|protocol| protocol.title));
+        let forked = consensus_engine::english::and(crash_tolerant.map(|protocol| protocol.title));
         assert!(forked.starts_with("Multi-Paxos, Raft, Zab") && forked.contains("Viewstamped Replication"), "{forked}");
         assert_eq!(title, format!("The logs diverge in {forked}, but not in PBFT."));
         for (index, bar) in comparing.comparison.bars.iter().enumerate() {

@@ -203,7 +203,7 @@ fn last_commit(moment: &Moment<'_>) -> Checked {
 #[test]
 fn a_guarantee_that_is_not_promised_says_first_what_has_happened() {
     use consensus_narration::details::properties::Properties;
-    use consensus_narration::details::words::internal::status;
+    use consensus_narration::details::words::status;
     let scenario = consensus_engine::scenario::library::find("fifo-two-orders").unwrap().try_scenario().unwrap();
     let mut session = consensus_engine::session::Session::try_new(scenario).unwrap();
     session.run();

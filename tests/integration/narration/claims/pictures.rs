@@ -9,7 +9,7 @@ use consensus_views::protocols::ben_or::votes::{Reason, Votes};
 use consensus_views::protocols::broadcast::orders::Orders;
 use consensus_views::protocols::floodset::known_values::Knowledge;
 use consensus_views::protocols::paxos::attempts::Attempts;
-use consensus_views::protocols::paxos::attempts::internal::shows_decision;
+use consensus_views::protocols::paxos::attempts::shows_decision;
 use consensus_views::protocols::picture::Picture;
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::ensure;

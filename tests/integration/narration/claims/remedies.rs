@@ -2,7 +2,7 @@
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
-use consensus_engine::internal::stall::Stall;
+use consensus_engine::diagnosis::stall::Stall;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;

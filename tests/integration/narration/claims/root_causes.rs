@@ -2,7 +2,7 @@
 
 use crate::claims::future::Future;
 use crate::claims::{Checked, network};
-use consensus_engine::internal::stall::{Progress, RootCause, UnavailablePrimaries};
+use consensus_engine::diagnosis::stall::{Progress, RootCause, UnavailablePrimaries};
 use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::EventKind;

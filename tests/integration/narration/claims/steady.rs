@@ -2,7 +2,7 @@
 //! has observed may change, and only a few times.
 
 use crate::claims::known_cases::{assert_says, view};
-use consensus_engine::internal::stall::RootCause;
+use consensus_engine::diagnosis::stall::RootCause;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};

@@ -2,7 +2,7 @@
 //! order. The reference code uses neither vector clocks nor the engine.
 
 use super::{answer, orders};
-use consensus_position::internal::{Diagram, Event};
+use consensus_position::{Diagram, Event};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::random_diagrams;
 

@@ -4,10 +4,10 @@ mod definitions;
 mod witnesses;
 mod words;
 
-use consensus_position::internal::{self, Answer, Diagram, Effort, Facts, Kind, Position};
+use consensus_position::{Answer, Diagram, Effort, Facts, Kind, Position};
 
 fn answer(diagram: &Diagram) -> Answer {
-    internal::answer(&Position::Broadcast(diagram.clone()), Effort::Quick)
+    consensus_position::answer(&Position::Broadcast(diagram.clone()), Effort::Quick)
 }
 
 /// Returns whether the diagram is FIFO, causal and totally ordered.

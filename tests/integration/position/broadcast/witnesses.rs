@@ -4,7 +4,7 @@ use super::{answer, diagram, orders};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_position::internal::{Diagram, Event};
+use consensus_position::{Diagram, Event};
 use test_support::random_diagrams;
 
 /// Plays the witness, compares the nodes with the rows, and returns the protocol.
@@ -12,7 +12,7 @@ fn replay(diagram: &Diagram, rows: &Diagram) -> Option<&'static str> {
     let mut session = Session::try_new(Scenario::try_from_json(answer(diagram).witness?.scenario).unwrap()).unwrap();
     session.run();
     let world = session.world();
-    assert!(consensus_engine::internal::failed_step(world).is_none(), "{diagram:?}");
+    assert!(world.failed_step().is_none(), "{diagram:?}");
     assert!(Some(world.now()) <= world.scenario().opens_at_us, "the run opens before the end of {diagram:?}");
     for (node, row) in (0..).map(NodeId).zip(&rows.nodes) {
         let delivered = world.application(node).values().map(|value| Event::Deliver(world.values().show(value)));

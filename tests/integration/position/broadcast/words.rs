@@ -1,7 +1,7 @@
 //! Tests the solver's explanations of typical broadcast diagrams from courses. A `|` separates the processes.
 
 use super::{answer, diagram, orders};
-use consensus_position::internal::Cell;
+use consensus_position::Cell;
 
 const YES: Option<bool> = Some(true);
 const NO: Option<bool> = Some(false);

@@ -2,7 +2,7 @@
 //! Made Simple, §2.2, can reach.
 
 use super::chosen;
-use consensus_position::internal::*;
+use consensus_position::*;
 use std::collections::{BTreeMap, BTreeSet};
 
 const VALUES: [&str; 3] = ["x", "y", "z"];

@@ -3,7 +3,7 @@
 
 use super::witnesses::replay;
 use super::{chosen, position};
-use consensus_position::internal::*;
+use consensus_position::*;
 
 /// Rows, whether they can occur, the chosen value, and an excerpt of the explanation.
 const CASES: &[(&str, bool, Option<&str>, &str)] = &[

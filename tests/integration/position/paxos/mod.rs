@@ -6,7 +6,7 @@ mod runs;
 mod witnesses;
 mod words;
 
-use consensus_position::internal::*;
+use consensus_position::*;
 
 /// Reads rows that are separated by bars, and names them S1, S2 and so on.
 fn position(rows: &str) -> Position {

@@ -2,7 +2,7 @@
 
 use super::chosen;
 use consensus_engine::{Scenario, Session};
-use consensus_position::internal::*;
+use consensus_position::*;
 use serde_json::json;
 use std::collections::BTreeSet;
 

@@ -4,7 +4,7 @@
 use super::{chosen, position};
 use consensus_engine::simulation::World;
 use consensus_engine::{Scenario, Session};
-use consensus_position::internal::*;
+use consensus_position::*;
 use std::collections::BTreeSet;
 
 fn open(run: &Run) -> Session {

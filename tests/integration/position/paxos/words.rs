@@ -2,7 +2,7 @@
 //! unknown state.
 
 use super::{chosen, position};
-use consensus_position::internal::*;
+use consensus_position::*;
 
 /// Asserts the headline and some sentences of an answer, and returns it.
 #[track_caller]

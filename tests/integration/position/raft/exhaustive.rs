@@ -3,8 +3,8 @@
 
 use super::{Log, answer, branching_logs, logs, safe};
 use consensus_engine::simulation::Random;
-use consensus_position::internal::raft::can_occur;
-use consensus_position::internal::{Effort, Leader, Term};
+use consensus_position::raft::can_occur;
+use consensus_position::{Effort, Leader, Term};
 use std::collections::BTreeSet;
 use test_support::effort::TestEffort;
 

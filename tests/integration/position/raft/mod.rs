@@ -5,7 +5,7 @@ mod runs;
 mod words;
 
 use consensus_engine::simulation::Random;
-use consensus_position::internal::{Answer, Effort, Entry, Facts, Logs, Position, Server, Term};
+use consensus_position::{Answer, Effort, Entry, Facts, Logs, Position, Server, Term};
 
 type Log = Vec<Term>;
 
@@ -19,7 +19,7 @@ fn logs(logs: &[Log]) -> Logs {
 }
 
 fn answer(logs: &Logs) -> Answer {
-    consensus_position::internal::answer(&Position::Raft(logs.clone()), Effort::Full)
+    consensus_position::answer(&Position::Raft(logs.clone()), Effort::Full)
 }
 
 fn safe(answer: &Answer) -> Option<usize> {

@@ -4,8 +4,8 @@
 use super::{Log, answer, branching_logs, logs};
 use consensus_engine::simulation::{Random, World};
 use consensus_engine::{Scenario, Session};
-use consensus_position::internal::raft::can_occur;
-use consensus_position::internal::{Effort, Leader, Logs, Position, Run, Server};
+use consensus_position::raft::can_occur;
+use consensus_position::{Effort, Leader, Logs, Position, Run, Server};
 use serde_json::json;
 
 fn state(world: &World) -> Option<Logs> {

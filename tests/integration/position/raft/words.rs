@@ -1,7 +1,7 @@
 //! Tests the solver's explanations of *positions* (typed Raft logs), and the entries that it highlights. A log is
 //! written as the terms of its entries, and a `|` separates the nodes.
 
-use consensus_position::internal::{Answer, Effort, Facts, Position, answer};
+use consensus_position::{Answer, Effort, Facts, Position, answer};
 
 fn ask(text: &str) -> Answer {
     answer(&Position::read(text).unwrap(), Effort::Full)

@@ -5,7 +5,7 @@ use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::practice::{KINDS, Kind};
-use consensus_presentation::record::internal::{
+use consensus_presentation::record::progress::{
     end, enter, finish_if_complete, go_to, next_challenge, next_lesson, next_page, pass, ranked, start_test, to_retry,
 };
 use consensus_presentation::record::{KEPT_ANSWERS, Record, words};

@@ -1,6 +1,6 @@
 //! Tests that editing one field of a file preserves all its other fields.
 
-use consensus_presentation::authoring::internal::{ChallengeFile, Fields, StepFile};
+use consensus_presentation::authoring::{ChallengeFile, Fields, StepFile};
 use consensus_presentation::authoring::{Draft, Kind, challenge};
 use serde_json::json;
 

@@ -8,11 +8,11 @@ use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Verb, library, link};
 use consensus_engine::simulation::Random;
 use consensus_player::player::Player;
-use consensus_presentation::authoring::internal::{Extent, new_plain_slide};
 use consensus_presentation::authoring::steps::slide::{self, Outline};
 use consensus_presentation::authoring::steps::texts;
 use consensus_presentation::authoring::{Draft, Kind};
-use consensus_presentation::deck::internal::under_title;
+use consensus_presentation::authoring::{Extent, new_plain_slide};
+use consensus_presentation::deck::under_title;
 use consensus_views::setup;
 use serde_json::{Value, json};
 use test_support::cases::cases;
@@ -30,7 +30,7 @@ fn open_slide(slide: &Value) -> Player {
         Run::Link(text) => player.open(link::decode(text).unwrap().0).unwrap(),
         Run::Scenario(scenario) => player.start(scenario).unwrap(),
     }
-    player.load_slide_narration(&consensus_engine::learning::internal::Slide::of(run.clone()));
+    player.load_slide_narration(&consensus_engine::learning::Slide::of(run.clone()));
     player.begin_slide();
     player
 }

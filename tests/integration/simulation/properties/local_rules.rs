@@ -1,7 +1,7 @@
 //! Tests `Act::breaks_rule`, which decides whether a single action of a node is unsafe, such as committing an entry
 //! that too few nodes hold. The tests use plain data and run no simulation.
 
-use consensus_engine::checker::internal::{Acceptances, Act, Entry};
+use consensus_engine::properties::local_rules::{Acceptances, Act, Entry};
 use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 
 const ENTRY: Entry = Entry { position: 1, epoch: Some(1), command: Command::NOOP };

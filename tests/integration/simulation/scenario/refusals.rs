@@ -249,8 +249,8 @@ fn a_setting_of_the_wrong_type_or_out_of_its_bounds_is_rejected() {
 #[test]
 fn a_cause_in_the_message_is_not_repeated_as_the_source() {
     let file = with(smallest(), "/settings", json!({ "heartbeat_ms": 150, "election_timeout_ms": [150, 300] }));
-    let error = Scenario::try_from_json(file.to_string()).unwrap_err().to_string();
-    assert!(error.starts_with("settings: heartbeat_ms must be less than "), "{error}");
+    let error = Scenario::try_from_json(file.to_string()).unwrap_err();
+    assert!(error.to_string().starts_with("settings: heartbeat_ms must be less than "), "{error}");
     assert!(error.source().is_none());
 }
 

@@ -1,8 +1,8 @@
 //! Tests that the annotated trace attributes each message and disk write to its handler, and that each protocol's
 //! `ProtocolModel` is consistent with its `ProtocolInfo`.
 
-use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::session::Session;
+use consensus_engine::trace::{TraceEvent, Tracer};
 use consensus_engine::{registry, swarm};
 use consensus_protocols::protocol::{Effect, FaultModel, LeaderModel};
 use consensus_simulation::simulation::EventKind;

@@ -3,7 +3,7 @@
 //!
 //! Given a seed as its argument, it prints the log of that run instead.
 
-use consensus_engine::internal::audit::Reader;
+use consensus_engine::audit::Reader;
 use consensus_engine::simulation::Random;
 use raft::eraftpb::Message;
 use raft::storage::MemStorage;

@@ -53,7 +53,6 @@ impl ReachByMajorities {
 
     /// Works like [`reaches`](Self::reaches), but returns `None` instead of `false` if the result is inconclusive,
     /// because a majority was skipped or hit its step limit.
-    #[doc(hidden)]
     pub fn try_to_reach(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {
         let config = self.config.clone();
         let mut is_complete = config.members.len() <= MAX_EXHAUSTIVE_NODES;

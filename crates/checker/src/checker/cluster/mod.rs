@@ -26,38 +26,29 @@
 //! - `scenario_export` exports a continued run as a standalone scenario.
 
 pub mod bounds;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod checked_properties;
 pub mod cluster_model;
 mod continued_run;
 pub mod counterexample;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod enabled_step;
 mod error;
 mod event;
 pub mod goal;
 pub mod history_events;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod history_variables;
 mod history_view;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod manual_run;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod node_step;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod pending;
 mod possible_events;
 mod scenario_export;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod stages;
 pub mod start;
 pub mod state;
 mod symmetry;
 mod synchronous_run;
 pub mod trace_step;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod transition_cache;
-#[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod used_budget;
 
 pub use bounds::{Channels, ClusterBounds, EnabledReductions};

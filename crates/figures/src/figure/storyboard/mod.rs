@@ -16,7 +16,6 @@
 
 mod change;
 mod columns;
-#[doc(hidden)]
 pub mod grid;
 mod panel;
 mod selection;
@@ -25,10 +24,8 @@ mod turning_points;
 mod words;
 
 pub use change::Change;
-#[doc(hidden)]
 pub use panel::{Mark, draw_mark};
 pub use snapshot::{Entry, Row, Snapshot};
-#[doc(hidden)]
 pub use words::{LOST, NEW, letter};
 
 use super::FigureError;

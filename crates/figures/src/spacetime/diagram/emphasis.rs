@@ -5,10 +5,10 @@
 
 use crate::spacetime::content::{Content, Heading, Mark, MarkKind, Message, Title, Weight};
 use crate::spacetime::{story, words};
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::Purpose;
 use consensus_engine::session::Cone;
 use consensus_engine::simulation::{MessageStatus, World};
+use consensus_engine::sorting::CompactSort;
 use consensus_narration::beats::Beat;
 use indexmap::IndexSet;
 

@@ -10,7 +10,6 @@ mod folds;
 mod label_placement;
 mod labels;
 mod lanes;
-#[doc(hidden)]
 pub mod space;
 mod stamps;
 

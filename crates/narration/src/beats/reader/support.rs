@@ -3,8 +3,8 @@
 use super::Reader;
 use crate::beats::claim::Support;
 use crate::beats::item::Note;
-use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{NodeSet, Purpose, Wait};
+use consensus_engine::trace::TraceEvent;
 
 impl Reader {
     /// Records the message that arrives in this event, if it grants a request.
@@ -29,7 +29,6 @@ impl Reader {
 
 impl Support {
     /// Returns the quorum that the received message completes, or `None` if it completes none.
-    #[doc(hidden)]
     pub fn completed(handler_call: &TraceEvent) -> Option<Support> {
         let node = handler_call.event.node;
         let message = handler_call.received()?;

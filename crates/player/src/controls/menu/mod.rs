@@ -9,8 +9,8 @@ pub mod words;
 pub use message::message_choices;
 
 use crate::player::Player;
-use consensus_engine::internal::Control;
 use consensus_engine::protocol::NodeId;
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Count, Pattern, Verb};
 use consensus_engine::simulation::World;
 use consensus_narration::details::Details;

@@ -6,7 +6,7 @@
 
 use consensus_figures::drawing::{Align, Text, line_height};
 use consensus_figures::spacetime::layout::space::crossing;
-use consensus_position::internal::{Cell, Event, Execution};
+use consensus_position::{Cell, Event, Execution};
 use consensus_views::geometry::{Point, Rect, point};
 use consensus_views::text::{BOLD, SMALL, shortened};
 use std::ops::Range;

@@ -7,7 +7,7 @@ mod words;
 
 use consensus_figures::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text};
 use consensus_figures::spacetime::markers::{self, DOWN};
-use consensus_position::internal::{Answer, Cell, Diagram, Event, Execution};
+use consensus_position::{Answer, Cell, Diagram, Event, Execution};
 use consensus_views::geometry::{Point, Rect, point};
 use consensus_views::text::{BOLD, shortened};
 use layout::{Layout, MARGIN};

@@ -1,6 +1,6 @@
 //! Builds the alt text of a broadcast space–time diagram, for screen readers.
 
-use consensus_position::internal::{Cell, Execution};
+use consensus_position::{Cell, Execution};
 use consensus_views::english::count;
 use std::collections::BTreeSet;
 

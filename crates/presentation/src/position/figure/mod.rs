@@ -19,10 +19,10 @@ pub mod words;
 
 pub use table::{term_colour, value_colour};
 
-use consensus_figures::figure::internal::Document;
+use consensus_figures::figure::printing::Document;
 use consensus_figures::figure::slide::{self, Slide};
 use consensus_figures::figure::{sheet as frame, svg};
-use consensus_position::internal::{Answer, Position};
+use consensus_position::{Answer, Position};
 
 /// The width of a drawing for paper, in pixels. With its margins, it matches the other figures at 160 mm.
 const PAPER_WIDTH: i32 = 672;

@@ -8,7 +8,7 @@ use super::words;
 use consensus_figures::figure::sheet::{self, Sheet};
 use consensus_figures::figure::storyboard::grid::{self, MIN_PANEL_WIDTH, Tile, width_per_panel};
 use consensus_figures::figure::storyboard::{LOST, Mark, NEW, draw_mark};
-use consensus_position::internal::{Panel, Position};
+use consensus_position::{Panel, Position};
 
 /// Half the cell height that [`draw_mark`] assumes.
 const HALF_MARKED_CELL_HEIGHT: i32 = 10;

@@ -13,7 +13,7 @@ use consensus_figures::drawing::Ink;
 use consensus_figures::figure::pixels;
 use consensus_figures::figure::sheet::{self, Page, Sheet};
 use consensus_figures::figure::storyboard::grid::LINE_HEIGHT;
-use consensus_position::internal::{self as position, Answer, Detail, Finding, Position};
+use consensus_position::{self as position, Answer, Detail, Finding, Position};
 use consensus_views::text::Font;
 
 /// The font of facts that the position states, such as "leader".

@@ -3,7 +3,7 @@
 
 use super::words;
 use consensus_figures::figure::storyboard::Mark;
-use consensus_position::internal::{Acceptor, Acceptors, Entry, Logs, Position, Promised, Server, Term};
+use consensus_position::{Acceptor, Acceptors, Entry, Logs, Position, Promised, Server, Term};
 use consensus_views::colour::{self, COLOURS};
 
 /// Returns the colour index of a term's entries, matching the CSS classes `own-0` to `own-5`. It depends only on the

@@ -2,7 +2,7 @@
 
 use consensus_figures::figure::sheet::as_sentence;
 use consensus_figures::figure::storyboard::letter;
-use consensus_position::internal::{Detail, Leader, Position, Proposal};
+use consensus_position::{Detail, Leader, Position, Proposal};
 use consensus_views::english::{count, joined as listed};
 
 pub(super) const TERM: &str = "term";

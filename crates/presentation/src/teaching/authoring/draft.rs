@@ -2,7 +2,7 @@
 
 use super::files::{Fields, Header};
 use super::words;
-use consensus_engine::learning::internal::DeckFile;
+use consensus_engine::learning::DeckFile;
 use consensus_engine::learning::{Challenge, Collection, DocumentError, Lesson};
 use consensus_engine::scenario::{JsonError, json};
 use serde::{Deserialize, Serialize};

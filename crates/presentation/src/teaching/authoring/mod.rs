@@ -14,14 +14,8 @@ pub use history::History;
 use consensus_engine::learning::DocumentError;
 use thiserror::Error;
 
-/// Items for the playground's web page. They are not part of the supported API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::files::{
-        ChallengeFile, Fields, Header, LessonFile, Limits, SetFile, SlideFile, StepFile, StopFile, WithText,
-    };
-    pub use super::steps::plain::{ADD_PLAIN_SLIDE, Extent, new_plain_slide};
-}
+pub use files::{ChallengeFile, Fields, Header, LessonFile, Limits, SetFile, SlideFile, StepFile, StopFile, WithText};
+pub use steps::plain::{ADD_PLAIN_SLIDE, Extent, new_plain_slide};
 
 /// Why a draft cannot be saved.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]

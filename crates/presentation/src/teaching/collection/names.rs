@@ -4,9 +4,9 @@
 //! then among the *shipped* files, which come with the playground.
 
 use super::{ItemError, Part};
-use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::json;
+use consensus_engine::sorting::CompactSort;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use thiserror::Error;

@@ -1,6 +1,6 @@
 //! Recognises, validates and lists the items of a *collection*, the JSON file that describes a course.
 
-use consensus_engine::learning::internal::DeckFile;
+use consensus_engine::learning::DeckFile;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, DocumentError, Lesson};
 use consensus_engine::scenario::{JsonError, Scenario, ScenarioError};

@@ -4,8 +4,8 @@
 //! that asks a question. The texts of the later stops become the answer, which is printed separately.
 
 use crate::teaching::outline::words;
+use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::internal::Slide;
 use consensus_engine::scenario::link;
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Moment, Request};

@@ -161,26 +161,22 @@ pub fn not_on_the_site(path: &str) -> String {
 
 pub fn saved_for_students(name: &str) -> String {
     let saved = format!("Saved for your students as {name}.");
-    if name.ends_with("-scorm.zip") { format!("{saved} {}", internal::PACKAGE_NOTE) } else { saved }
+    if name.ends_with("-scorm.zip") { format!("{saved} {}", PACKAGE_NOTE) } else { saved }
 }
 
-/// Items for the web page only. They are not part of the stable API and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub const ADDRESS_NOTE: &str =
-        "Enter the e-mail address that you use in this course, unless your teacher has asked for another ID.";
-    pub const ID_FIELD: &str = "Ask students for this ID (if empty: their e-mail address, which Moodle’s tables have)";
-    pub const CHANGED: &str = "This task has changed since you solved it. Solve it again, and hand in the new link.";
-    pub const CHANGED_SINCE: &str = "Changed: solve it again";
-    pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
+pub const ADDRESS_NOTE: &str =
+    "Enter the e-mail address that you use in this course, unless your teacher has asked for another ID.";
+pub const ID_FIELD: &str = "Ask students for this ID (if empty: their e-mail address, which Moodle’s tables have)";
+pub const CHANGED: &str = "This task has changed since you solved it. Solve it again, and hand in the new link.";
+pub const CHANGED_SINCE: &str = "Changed: solve it again";
+pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
 
-    /// States the pass mark of a practice set with `total` questions.
-    pub fn pass_mark(title: &str, pass: usize, total: usize) -> String {
-        format!("To pass “{title}”, {pass} of {total} answers must be right. Points are the share of right answers.")
-    }
+/// States the pass mark of a practice set with `total` questions.
+pub fn pass_mark(title: &str, pass: usize, total: usize) -> String {
+    format!("To pass “{title}”, {pass} of {total} answers must be right. Points are the share of right answers.")
+}
 
-    /// Returns the label of the ID input. `id_kind` is the lecturer's name for the ID, such as "student number".
-    pub fn your_id(id_kind: Option<&str>) -> String {
-        format!("Your {}", id_kind.unwrap_or("e-mail address"))
-    }
+/// Returns the label of the ID input. `id_kind` is the lecturer's name for the ID, such as "student number".
+pub fn your_id(id_kind: Option<&str>) -> String {
+    format!("Your {}", id_kind.unwrap_or("e-mail address"))
 }

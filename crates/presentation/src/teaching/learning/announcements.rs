@@ -5,14 +5,13 @@ use super::right_answer::RightAnswer;
 use super::words;
 use crate::teaching::homework::words::{CLAIM_UNJUDGED, CLAIMED};
 use consensus_engine::learning::lesson::Exercise;
-use consensus_player::player::internal::Announcement;
+use consensus_player::player::Announcement;
 
 impl Activity {
     /// Returns an announcement for each instruction, verdict and hint that the page shows.
     ///
     /// `tasks_done` has one flag per task. `correction` is the right answer, if the learner gave a wrong one.
     /// `dead_end` is the reason why the attempt can no longer succeed, if there is one.
-    #[doc(hidden)]
     pub fn verdicts(
         &self,
         tasks_done: &[bool],

@@ -218,20 +218,17 @@ impl Attempt {
 
     /// Returns whether the learner has made a claim that only the teacher can judge, because the students' copy of the
     /// challenge (the handout) has no solution.
-    #[doc(hidden)]
     pub fn is_unjudged(&self) -> bool {
         self.challenge.handout && self.solved.as_deref().is_some_and(claims)
     }
 
     /// Returns whether a solved challenge may show its explanation. The learner must first identify the missing rule,
     /// if asked, because the explanation reveals it.
-    #[doc(hidden)]
     pub fn reveals(&self) -> bool {
         !self.challenge.handout && (self.challenge.rules.is_empty() || self.rule == Some(CORRECT_CHOICE))
     }
 
     /// Returns the prompt that asks which rule is missing, or the feedback on the learner's choice.
-    #[doc(hidden)]
     pub fn rule_reply(&self) -> &'static str {
         match self.rule {
             None => words::WHICH_RULE,
@@ -293,7 +290,6 @@ impl LessonProgress {
     }
 
     /// Returns whether the learner's answer is correct, by running a separate copy of the simulation ahead.
-    #[doc(hidden)]
     pub fn will_be_right(&self) -> bool {
         let Some(question) = self.question() else { return false };
         let Ok(Some(mut session)) = self.lesson.open(self.step) else { return false };

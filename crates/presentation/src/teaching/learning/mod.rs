@@ -14,6 +14,5 @@ pub mod help;
 pub mod meter;
 pub mod refusal;
 pub mod right_answer;
-#[doc(hidden)]
 pub mod subject;
 pub mod words;

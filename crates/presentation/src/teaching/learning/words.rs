@@ -4,6 +4,7 @@
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::condition_words::duration;
+use consensus_views::english::count;
 use consensus_views::english::{joined, number, seconds, short_seconds, upper};
 
 pub use consensus_stage::words::your_bet;
@@ -248,57 +249,51 @@ pub fn practice(title: &str) -> String {
     format!("Practice: {title}")
 }
 
-/// Text about the *core path* (the essential lessons) and unfinished work. Not part of the stable API.
-#[doc(hidden)]
-pub mod internal {
-    use consensus_views::english::{count, joined, upper};
+pub const CORE_PATH: &str = "The core path";
+pub const CHAPTER: &str = "Or read it as one chapter";
+pub const REVISE: &str = "Read the one-page summary";
+pub const TEST: &str = "Test yourself";
+pub const DEEPER: &str = "Going deeper";
+pub const LONG_SUMMARY: &str = "All lessons, with sources";
+pub const ONE_PAGE: &str = ": the core path on one page";
+/// Marks a right answer that the learner did not select.
+pub const MISSED: &str = "missed";
 
-    pub const CORE_PATH: &str = "The core path";
-    pub const CHAPTER: &str = "Or read it as one chapter";
-    pub const REVISE: &str = "Read the one-page summary";
-    pub const TEST: &str = "Test yourself";
-    pub const DEEPER: &str = "Going deeper";
-    pub const LONG_SUMMARY: &str = "All lessons, with sources";
-    pub const ONE_PAGE: &str = ": the core path on one page";
-    /// Marks a right answer that the learner did not select.
-    pub const MISSED: &str = "missed";
+/// Reports how long the core path is. The time is rounded to five minutes.
+pub fn length(lessons: usize, minutes: usize) -> String {
+    let rounded_minutes = (minutes + 2) / 5 * 5;
+    format!("{}, about {rounded_minutes} minutes in all.", upper(&count(lessons, "lesson", "lessons")))
+}
 
-    /// Reports how long the core path is. The time is rounded to five minutes.
-    pub fn length(lessons: usize, minutes: usize) -> String {
-        let rounded_minutes = (minutes + 2) / 5 * 5;
-        format!("{}, about {rounded_minutes} minutes in all.", upper(&count(lessons, "lesson", "lessons")))
-    }
+pub fn done(done: usize, total: usize) -> String {
+    format!("{done} of {total} done")
+}
 
-    pub fn done(done: usize, total: usize) -> String {
-        format!("{done} of {total} done")
-    }
+pub fn more(lessons: usize) -> String {
+    format!("{lessons} more lessons")
+}
 
-    pub fn more(lessons: usize) -> String {
-        format!("{lessons} more lessons")
-    }
+/// Lists the steps that the learner must repeat to complete a lesson.
+pub fn not_done(steps: &[usize]) -> String {
+    let numbers: Vec<String> = steps.iter().map(|step| (step + 1).to_string()).collect();
+    format!("Not done yet: try {} {} again.", if steps.len() == 1 { "step" } else { "steps" }, joined(&numbers))
+}
 
-    /// Lists the steps that the learner must repeat to complete a lesson.
-    pub fn not_done(steps: &[usize]) -> String {
-        let numbers: Vec<String> = steps.iter().map(|step| (step + 1).to_string()).collect();
-        format!("Not done yet: try {} {} again.", if steps.len() == 1 { "step" } else { "steps" }, joined(&numbers))
-    }
+pub const PRACTISE: &str = "Practise this topic";
 
-    pub const PRACTISE: &str = "Practise this topic";
+pub fn retry_step(step: usize) -> String {
+    format!("Try step {} again", step + 1)
+}
 
-    pub fn retry_step(step: usize) -> String {
-        format!("Try step {} again", step + 1)
-    }
+pub fn retry_lesson(title: &str) -> String {
+    format!("Try again: {title}")
+}
 
-    pub fn retry_lesson(title: &str) -> String {
-        format!("Try again: {title}")
-    }
+pub fn next_challenge(title: &str) -> String {
+    format!("Next challenge: {title}")
+}
 
-    pub fn next_challenge(title: &str) -> String {
-        format!("Next challenge: {title}")
-    }
-
-    /// Describes the cluster that the model checker examines, for screens that do not show it.
-    pub fn checked(protocol: &str, nodes: u8) -> String {
-        format!("{protocol} on {nodes} nodes, as set up under Play.")
-    }
+/// Describes the cluster that the model checker examines, for screens that do not show it.
+pub fn checked(protocol: &str, nodes: u8) -> String {
+    format!("{protocol} on {nodes} nodes, as set up under Play.")
 }

@@ -58,8 +58,8 @@ pub use time::Time;
 
 use crate::teaching::homework::{Assignment, Sheet};
 use consensus_engine::learning::Challenge;
+use consensus_engine::learning::Stamp;
 use consensus_engine::learning::class::{Table, likely_challenges, named_challenge};
-use consensus_engine::learning::internal::Stamp;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::scenario::link::{self, Found};
 use std::rc::Rc;

@@ -5,8 +5,8 @@
 
 use super::id_matching::{Closeness, closeness, keys, same_id};
 use crate::teaching::homework::Student;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::class::{Mark, Row, Status, Table};
+use consensus_engine::sorting::CompactSort;
 use indexmap::IndexMap;
 
 /// Substrings that mark a heading as that of an ID rather than a name or a group. The word "ID" is checked separately.

@@ -136,9 +136,9 @@ impl Submissions {
         if let Some(deadline) = deadline {
             notices.extend(self.unclear_times(deadline));
         }
-        notices.extend(words::internal::ids_lacking(marks));
+        notices.extend(words::ids_lacking(marks));
         if self.have_several_tasks {
-            notices.push(words::internal::SEVERAL_TASKS.to_owned());
+            notices.push(words::SEVERAL_TASKS.to_owned());
         }
         notices
     }

@@ -4,7 +4,7 @@
 use super::roster::best_status_per_student;
 use super::words;
 use crate::teaching::homework::Assignment;
-use consensus_engine::internal::english::printable;
+use consensus_engine::english::printable;
 use consensus_engine::learning::class::{Mark, Status, Table, escape_formulas};
 
 /// Returns the width that a column needs for its heading and all its cells.
@@ -55,7 +55,7 @@ fn totals_line(table: &Table, marks: &[Mark]) -> String {
     for status in listed_separately.into_iter().filter(|status| count(*status) > 0) {
         text += &format!(", {} {}", count(status), status.word());
     }
-    if words::internal::ids_lacking(marks).is_some() && count(Status::OtherId) > 0 {
+    if words::ids_lacking(marks).is_some() && count(Status::OtherId) > 0 {
         text += " (right, but the IDs could not be checked)";
     }
     let flagged =

@@ -57,7 +57,7 @@ const MAX_LISTED_NAMES: usize = 3;
 
 /// Formats a number with a singular or plural noun, such as "2 rows".
 fn count(number: usize, noun: &str) -> String {
-    consensus_engine::internal::english::pluralize(number as u64, noun)
+    consensus_engine::english::pluralize(number as u64, noun)
 }
 
 fn quoted(titles: &[&str]) -> String {
@@ -109,7 +109,7 @@ pub fn marked(done: usize, total: usize) -> String {
 
 /// Reports how many have solved the challenge, and how many rows have no verdict.
 pub fn summary(marks: &[Mark]) -> String {
-    internal::totals(None, marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
+    totals(None, marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
 }
 
 pub(super) fn not_submitted(status: &str) -> String {
@@ -345,117 +345,111 @@ pub(super) fn identical_links(names: &str) -> String {
     )
 }
 
-/// Items for the web page only. They are not part of the stable API and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    use super::*;
+pub const NEEDS_OWN_COPY: &str =
+    "This is the students’ copy, which cannot judge the claim that a challenge is impossible. Open your own copy.";
+pub const DEADLINE: &str = "Deadline";
+pub const REGRADE: &str = "Replace existing grades";
+pub const YOUR_DECISION: [&str; 3] = ["Decide …", "Give the points", "Give 0 points"];
+pub const SEVERAL_TASKS: &str =
+    "the links answer several tasks, but the marks and points are for this one alone; mark each task separately";
+pub const SOME_WITHOUT_POINTS: &str = "answers that you have not decided on are saved without points";
 
-    pub const NEEDS_OWN_COPY: &str =
-        "This is the students’ copy, which cannot judge the claim that a challenge is impossible. Open your own copy.";
-    pub const DEADLINE: &str = "Deadline";
-    pub const REGRADE: &str = "Replace existing grades";
-    pub const YOUR_DECISION: [&str; 3] = ["Decide …", "Give the points", "Give 0 points"];
-    pub const SEVERAL_TASKS: &str =
-        "the links answer several tasks, but the marks and points are for this one alone; mark each task separately";
-    pub const SOME_WITHOUT_POINTS: &str = "answers that you have not decided on are saved without points";
-
-    /// Reports how many students have solved the challenge, and that the lecturer has to decide on `undecided` answers.
-    /// Without the `table`, each mark counts as a student.
-    pub fn totals(table: Option<&Table>, marks: &[Mark], undecided: usize) -> String {
-        let students: Vec<Status> = match table {
-            Some(table) => best_status_per_student(table, marks),
-            None => marks.iter().map(|mark| mark.status).collect(),
-        };
-        let count_with = |wanted| students.iter().filter(|status| **status == wanted).count();
-        let mut text = match (count_with(Status::Met), count_with(Status::OtherId)) {
-            (0, right @ 1..) => {
-                format!("{right} of {} have solved it, but their IDs could not be checked.", students.len())
-            }
-            (met, _) => format!("{met} of {} have solved it.", students.len()),
-        };
-        if students.len() < marks.len() {
-            text += " A student with several attempts counts once.";
+/// Reports how many students have solved the challenge, and that the lecturer has to decide on `undecided` answers.
+/// Without the `table`, each mark counts as a student.
+pub fn totals(table: Option<&Table>, marks: &[Mark], undecided: usize) -> String {
+    let students: Vec<Status> = match table {
+        Some(table) => best_status_per_student(table, marks),
+        None => marks.iter().map(|mark| mark.status).collect(),
+    };
+    let count_with = |wanted| students.iter().filter(|status| **status == wanted).count();
+    let mut text = match (count_with(Status::Met), count_with(Status::OtherId)) {
+        (0, right @ 1..) => {
+            format!("{right} of {} have solved it, but their IDs could not be checked.", students.len())
         }
-        if undecided > 0 {
-            text += &format!(" Decide on {}.", count(undecided, "answer"));
+        (met, _) => format!("{met} of {} have solved it.", students.len()),
+    };
+    if students.len() < marks.len() {
+        text += " A student with several attempts counts once.";
+    }
+    if undecided > 0 {
+        text += &format!(" Decide on {}.", count(undecided, "answer"));
+    }
+    text
+}
+
+/// Returns a warning if some IDs could not be matched and no student has a pass or a score.
+pub fn ids_lacking(marks: &[Mark]) -> Option<String> {
+    let example = marks.iter().find(|mark| mark.flags.contains(&Flag::OtherId))?.student.as_ref()?;
+    if marks.iter().any(|mark| mark.status == Status::Met || mark.score.is_some()) {
+        return None;
+    }
+    Some(format!(
+        "the table lacks the IDs that the students entered, such as “{example}”; add a column with them, or count \
+         these answers unchecked"
+    ))
+}
+
+/// Returns the label of the option that accepts all answers with `flag`, which is one of [`Flag::ACCEPTABLE`].
+pub fn accept(flag: Flag) -> &'static str {
+    match flag {
+        Flag::Late => "Count late answers",
+        Flag::Draft => "Count drafts",
+        _ => "Count unknown IDs",
+    }
+}
+
+/// Returns the label of the control that sets a student's points.
+pub fn points_of(name: &str) -> String {
+    format!("Points for {name}")
+}
+
+/// The remark on a quiz attempt whose points are overridden by another attempt.
+pub const OTHER_ATTEMPT: &str = "another attempt of this student decides the points";
+
+/// The remark on a grade that is locked, or may be.
+pub const PROTECTED: &str = "the grade stays, because it is locked in Moodle";
+
+/// Explains whether the existing grade `given` is kept or replaced. Returns `None` if it is kept and equals
+/// `earned`.
+pub fn existing_grade<P: Display + PartialEq>(given: P, earned: Option<P>, is_replaced: bool) -> Option<String> {
+    match earned {
+        None => Some(format!("the existing grade is {given}")),
+        Some(_) if is_replaced => Some(format!("this replaces the grade {given}")),
+        Some(earned) if earned == given => None,
+        Some(earned) => Some(format!("the existing grade stays, although this answer earns {earned}")),
+    }
+}
+
+/// Returns the headings of the table of marks.
+pub fn headings(has_points: bool) -> impl Iterator<Item = &'static str> {
+    let [name, solved, remarks] = COLUMNS;
+    [name, solved].into_iter().chain(has_points.then_some("Points")).chain([remarks])
+}
+
+/// Formats the "Solved" cell of a mark: its status, followed by its score and flags.
+pub fn verdict(mark: &Mark) -> String {
+    let has = |flag| mark.flags.contains(&flag);
+    let status = if has(Flag::NoLink) {
+        "no link"
+    } else if has(Flag::Changed) {
+        "other version"
+    } else {
+        mark.status.word()
+    };
+    let mut text = status.to_owned();
+    if let Some(achieved) = mark.score {
+        text += &format!(", {}", score(achieved));
+    }
+    for flag in [Flag::Draft, Flag::Late, Flag::Extension] {
+        if has(flag) {
+            text += &format!(", {}", flag.name());
         }
-        text
     }
+    text
+}
 
-    /// Returns a warning if some IDs could not be matched and no student has a pass or a score.
-    pub fn ids_lacking(marks: &[Mark]) -> Option<String> {
-        let example = marks.iter().find(|mark| mark.flags.contains(&Flag::OtherId))?.student.as_ref()?;
-        if marks.iter().any(|mark| mark.status == Status::Met || mark.score.is_some()) {
-            return None;
-        }
-        Some(format!(
-            "the table lacks the IDs that the students entered, such as “{example}”; add a column with them, or count \
-             these answers unchecked"
-        ))
-    }
-
-    /// Returns the label of the option that accepts all answers with `flag`, which is one of [`Flag::ACCEPTABLE`].
-    pub fn accept(flag: Flag) -> &'static str {
-        match flag {
-            Flag::Late => "Count late answers",
-            Flag::Draft => "Count drafts",
-            _ => "Count unknown IDs",
-        }
-    }
-
-    /// Returns the label of the control that sets a student's points.
-    pub fn points_of(name: &str) -> String {
-        format!("Points for {name}")
-    }
-
-    /// The remark on a quiz attempt whose points are overridden by another attempt.
-    pub const OTHER_ATTEMPT: &str = "another attempt of this student decides the points";
-
-    /// The remark on a grade that is locked, or may be.
-    pub const PROTECTED: &str = "the grade stays, because it is locked in Moodle";
-
-    /// Explains whether the existing grade `given` is kept or replaced. Returns `None` if it is kept and equals
-    /// `earned`.
-    pub fn existing_grade<P: Display + PartialEq>(given: P, earned: Option<P>, is_replaced: bool) -> Option<String> {
-        match earned {
-            None => Some(format!("the existing grade is {given}")),
-            Some(_) if is_replaced => Some(format!("this replaces the grade {given}")),
-            Some(earned) if earned == given => None,
-            Some(earned) => Some(format!("the existing grade stays, although this answer earns {earned}")),
-        }
-    }
-
-    /// Returns the headings of the table of marks.
-    pub fn headings(has_points: bool) -> impl Iterator<Item = &'static str> {
-        let [name, solved, remarks] = COLUMNS;
-        [name, solved].into_iter().chain(has_points.then_some("Points")).chain([remarks])
-    }
-
-    /// Formats the "Solved" cell of a mark: its status, followed by its score and flags.
-    pub fn verdict(mark: &Mark) -> String {
-        let has = |flag| mark.flags.contains(&flag);
-        let status = if has(Flag::NoLink) {
-            "no link"
-        } else if has(Flag::Changed) {
-            "other version"
-        } else {
-            mark.status.word()
-        };
-        let mut text = status.to_owned();
-        if let Some(achieved) = mark.score {
-            text += &format!(", {}", score(achieved));
-        }
-        for flag in [Flag::Draft, Flag::Late, Flag::Extension] {
-            if has(flag) {
-                text += &format!(", {}", flag.name());
-            }
-        }
-        text
-    }
-
-    /// Builds the name of an exported CSV file from the task's `title` and the `kind` of table.
-    pub fn file_name(title: &str, kind: &str) -> String {
-        let words = title.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty());
-        format!("{}.csv", words.chain([kind]).collect::<Vec<_>>().join("-").to_lowercase())
-    }
+/// Builds the name of an exported CSV file from the task's `title` and the `kind` of table.
+pub fn file_name(title: &str, kind: &str) -> String {
+    let words = title.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty());
+    format!("{}.csv", words.chain([kind]).collect::<Vec<_>>().join("-").to_lowercase())
 }

@@ -2,8 +2,8 @@
 //! An [`Offer`] is an item that ships with the playground, and that a lecturer can add to the course.
 
 use super::{EntryError, words};
-use crate::teaching::authoring::internal::{Fields, Header, SetFile};
 use crate::teaching::authoring::{Draft, Kind};
+use crate::teaching::authoring::{Fields, Header, SetFile};
 use crate::teaching::collection::{Name, Part};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::{library, link};

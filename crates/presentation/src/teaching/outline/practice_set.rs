@@ -1,7 +1,7 @@
 //! Edits the JSON of a practice set: an assignment that lists how many generated questions of each kind to answer.
 
 use super::words;
-use crate::teaching::authoring::internal::{Fields, SetFile};
+use crate::teaching::authoring::{Fields, SetFile};
 use indexmap::IndexMap;
 use serde_json::{Value, json};
 

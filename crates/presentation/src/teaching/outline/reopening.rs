@@ -5,8 +5,8 @@
 //! from the drafts where possible.
 
 use super::{CourseError, Drafts, Entry, Group, MAX_TITLE_CHARS, Outline, new_course};
-use crate::teaching::authoring::internal::{Fields, Header};
 use crate::teaching::authoring::{Draft, Kind};
+use crate::teaching::authoring::{Fields, Header};
 use crate::teaching::collection::Part;
 use consensus_engine::learning::Collection;
 use consensus_engine::scenario::{json, link};

@@ -4,7 +4,7 @@
 //! run, so that students get different ones.
 
 use super::{StudentsCopyError, StudentsCopyProblem, words};
-use crate::teaching::authoring::internal::{Fields, Header};
+use crate::teaching::authoring::{Fields, Header};
 use crate::teaching::collection::Part;
 use crate::teaching::homework::{self, Handout, Source, Student};
 use consensus_engine::learning::{Collection, DocumentError, Lesson};
@@ -44,13 +44,11 @@ impl StudentsCopy {
     }
 
     /// Gives each of `students` a different instance of each personalised challenge.
-    #[doc(hidden)]
     pub fn set_class(&mut self, students: &[Student]) {
         self.handouts.iter_mut().for_each(|handout| handout.set_class(students.to_vec()));
     }
 
     /// Returns whether students get different runs, so that a class list has an effect.
-    #[doc(hidden)]
     pub fn has_instances(&self) -> bool {
         self.handouts.iter().any(Handout::has_instances)
     }
@@ -96,7 +94,7 @@ impl StudentsCopy {
             notices.push(words::SHIPPED_STAY.to_owned());
         }
         if !embedded_items(&self.file, Part::Deck).is_empty() {
-            notices.push(words::internal::SLIDES_STAY.to_owned());
+            notices.push(words::SLIDES_STAY.to_owned());
         }
         notices
     }

@@ -79,30 +79,26 @@ pub const NO_TITLE: &str = "Give the course a title of at most 100 characters.";
 pub const NO_GROUP_TITLE: &str = "Give each heading a text of at most 60 characters.";
 pub const SHIPPED_STAY: &str = "Shipped challenges keep their hints and solutions, which are public anyway.";
 
-/// Texts for the web app only. They are not part of the public API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub const LANGUAGE: &str = "Language of your own texts, if not English (such as de or pt-BR)";
-    pub const NOT_A_LANGUAGE: &str = "Enter a language code such as de or pt-BR, or leave this empty for English.";
-    pub const HAND_OUT: &str = "Hand out";
-    pub const FORM: &str = "How do students get it?";
-    pub const SAVE_FOR_STUDENTS: &str = "Save for your students";
-    pub const LINK_PER_TASK: &str =
-        "Each task has its own link and its own mark. In Moodle, make one assignment for each task.";
-    pub const PACKAGE_LACKS: &str = "The package of a course leaves out its practice sets, exercises and slides.";
-    pub const TITLE_KEEPS_PROGRESS: &str = "Students’ browsers store their work under the course’s title. Choose one \
-        that no other course has, and keep it.";
-    pub const SLIDES_STAY: &str = "Students get the slides with all their texts, including the answers to questions.";
+pub const LANGUAGE: &str = "Language of your own texts, if not English (such as de or pt-BR)";
+pub const NOT_A_LANGUAGE: &str = "Enter a language code such as de or pt-BR, or leave this empty for English.";
+pub const HAND_OUT: &str = "Hand out";
+pub const FORM: &str = "How do students get it?";
+pub const SAVE_FOR_STUDENTS: &str = "Save for your students";
+pub const LINK_PER_TASK: &str =
+    "Each task has its own link and its own mark. In Moodle, make one assignment for each task.";
+pub const PACKAGE_LACKS: &str = "The package of a course leaves out its practice sets, exercises and slides.";
+pub const TITLE_KEEPS_PROGRESS: &str = "Students’ browsers store their work under the course’s title. Choose one \
+    that no other course has, and keep it.";
+pub const SLIDES_STAY: &str = "Students get the slides with all their texts, including the answers to questions.";
 
-    /// Reports that the lecturer's own copy was saved along with the students' copy.
-    pub fn own_copy_saved(name: &str) -> String {
-        format!("Your own copy was saved as {name}. Keep it: a browser can delete your drafts.")
-    }
+/// Reports that the lecturer's own copy was saved along with the students' copy.
+pub fn own_copy_saved(name: &str) -> String {
+    format!("Your own copy was saved as {name}. Keep it: a browser can delete your drafts.")
+}
 
-    /// Warns that a hosted course failed to load, and that a cached copy is shown instead.
-    pub fn stored_copy(cause: &str) -> String {
-        format!("This is the course as it was at your last visit. Tell your teacher that it no longer loads: {cause}")
-    }
+/// Warns that a hosted course failed to load, and that a cached copy is shown instead.
+pub fn stored_copy(cause: &str) -> String {
+    format!("This is the course as it was at your last visit. Tell your teacher that it no longer loads: {cause}")
 }
 
 /// Returns the heading of all items of a kind.

@@ -10,13 +10,13 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels};
 use super::run::{self, Run};
 use super::{Kind, find_question, positions, words};
 use crate::teaching::topics;
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{Command, NodeId, Protocol};
 use consensus_engine::protocols::causal::{CausalOrder, Vector};
 use consensus_engine::protocols::dissemination::{Broadcast, DeliveryRule, Envelope, Message};
 use consensus_engine::protocols::fifo::FifoOrder;
 use consensus_engine::simulation::{Random, letters};
-use consensus_position::internal::{Event, Position};
+use consensus_engine::sorting::CompactSort;
+use consensus_position::{Event, Position};
 use serde_json::json;
 
 pub const FIFO: Kind = Kind {

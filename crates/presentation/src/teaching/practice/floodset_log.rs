@@ -8,7 +8,7 @@ use super::moment::{log_entries, nodes};
 use super::question::{Question, Row, Table, indexes_where, labels};
 use super::{Kind, find_question};
 use crate::teaching::topics;
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_engine::protocol::{NodeId, Protocol};
 use consensus_engine::protocols::floodset_log::FloodSetLog;
 use consensus_engine::session::Session;

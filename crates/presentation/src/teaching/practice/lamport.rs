@@ -10,10 +10,11 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, 
 use super::run::{self, Run};
 use super::{Kind, find_question, words};
 use crate::teaching::topics;
-use consensus_engine::internal::{CompactSort, english};
+use consensus_engine::english;
 use consensus_engine::protocol::{Command, NodeId, Protocol};
 use consensus_engine::protocols::lamport::{Lamport, Message};
 use consensus_engine::simulation::{Random, letters};
+use consensus_engine::sorting::CompactSort;
 use serde_json::json;
 
 pub const DELIVER: Kind = Kind {

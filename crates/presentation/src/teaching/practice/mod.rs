@@ -32,17 +32,12 @@ pub use question::{Cell, Mistake, Question, Row, Table};
 
 use crate::teaching::topics::{TOPICS, Topic};
 use consensus_engine::simulation::Random;
-use question::Posed;
 
-/// Items for the playground's own crates and tests. They are not part of the public API.
-#[doc(hidden)]
-pub mod internal {
-    pub use super::question::Posed;
+pub use question::Posed;
 
-    /// Generates the question for `seed`, together with the cluster state that it shows.
-    pub fn pose(kind: &super::Kind, seed: u64) -> Option<Posed> {
-        (kind.generate)(&mut super::Random::stream(seed, 0))
-    }
+/// Generates the question for `seed`, together with the cluster state that it shows.
+pub fn pose(kind: &Kind, seed: u64) -> Option<Posed> {
+    (kind.generate)(&mut Random::stream(seed, 0))
 }
 
 /// A kind of practice question, with its generator.
@@ -113,7 +108,7 @@ impl Kind {
 
     /// Generates the question for `seed`, which is the same on every platform. Returns `None` if no run was suitable.
     pub fn question(&self, seed: u64) -> Option<Question> {
-        internal::pose(self, seed).map(|posed| posed.question)
+        pose(self, seed).map(|posed| posed.question)
     }
 }
 

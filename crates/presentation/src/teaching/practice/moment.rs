@@ -5,11 +5,11 @@
 
 use super::question::Cell;
 use consensus_engine::erased::cluster::{Member, Nodes};
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{
     Chooser, Command, Context, Effect, Inspect, LogEntry, Messages, NodeId, NodeSet, Setup, Wait, Writes,
 };
 use consensus_engine::simulation::World;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::english::NO_OP;
 
 /// The maximum number of log entries that a question shows, so that its table fits on a phone.

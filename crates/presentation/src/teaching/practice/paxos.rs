@@ -19,7 +19,7 @@ use consensus_engine::protocols::paxos::Paxos;
 use consensus_engine::protocols::paxos::message::PaxosMessage;
 use consensus_engine::protocols::paxos::stable::Proposal;
 use consensus_engine::simulation::Random;
-use consensus_position::internal::AcceptorState;
+use consensus_position::AcceptorState;
 use serde_json::json;
 
 /// Simulates competing proposers until `question_at` accepts an arrival of one of `message_kinds`.

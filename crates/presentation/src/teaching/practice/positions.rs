@@ -4,7 +4,7 @@
 //! `rows` always has one item for each node, in order. `None` means that the question does not show that node's state.
 
 use consensus_engine::protocol::{LogEntry, NodeId};
-use consensus_position::internal::{
+use consensus_position::{
     Acceptor, AcceptorState, Acceptors, Ballot, Diagram, Entry, Event, Logs, MAX_TERM, Position, Process, Promised,
     Proposal, Server, Term,
 };

@@ -1,10 +1,10 @@
 //! The data of a multiple-choice practice question (its text, table, choices and answer), and helpers to build one.
 
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::Variant;
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Explanation;
-use consensus_position::internal::Position;
+use consensus_engine::sorting::CompactSort;
+use consensus_position::Position;
 
 /// A question with its answer.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -22,7 +22,7 @@ use super::{find_question, positions};
 use consensus_engine::protocol::{LogEntry, NodeId};
 use consensus_engine::protocols::raft::{Raft, RaftMessage};
 use consensus_engine::simulation::Random;
-use consensus_position::internal::Position;
+use consensus_position::Position;
 use serde_json::json;
 
 /// Picks one of `cases`, and simulates leader changes until `question_at` accepts an arrival of one of `message_kinds`.

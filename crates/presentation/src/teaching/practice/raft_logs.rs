@@ -13,8 +13,8 @@ use consensus_engine::scenario::{Recording, Scenario};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_narration::moment;
-use consensus_position::internal::raft::{Log, end as last_term_and_index, shared as common_prefix_len};
-use consensus_position::internal::{Effort, Facts, Finding, Leader, Logs, Position, Run, Term, answer};
+use consensus_position::raft::history::{Log, common_prefix_len, last_term_and_index};
+use consensus_position::{Effort, Facts, Finding, Leader, Logs, Position, Run, Term, answer};
 
 pub const POSSIBLE: Kind = Kind {
     id: "raft-possible",

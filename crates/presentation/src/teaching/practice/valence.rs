@@ -4,8 +4,8 @@
 use super::question::{Cell, Posed, Question, Row, Table, labels, sorted_unique};
 use super::{Kind, find_question, positions, run};
 use crate::teaching::topics;
+use consensus_engine::english;
 use consensus_engine::evaluation::holds;
-use consensus_engine::internal::english;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Condition;
 use consensus_engine::session::Session;

@@ -1,7 +1,7 @@
 //! The labels and messages of the practice screen. The text of each question is in the module that generates it.
 
 use super::{Mistake, Question};
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_engine::protocol::NodeId;
 
 pub const PRACTICE: &str = "Practice";
@@ -46,7 +46,6 @@ pub fn verdict(question: &Question, chosen: &[usize]) -> String {
 }
 
 /// The screen-reader label of the feedback and its explanation.
-#[doc(hidden)]
 pub const OUTCOME: &str = "Result";
 
 /// Describes the answer that a deliberately broken variant of the protocol gives.

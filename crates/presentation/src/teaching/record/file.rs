@@ -1,7 +1,7 @@
 //! Reads and writes a learner's progress as JSON. `docs/file-formats.md` describes the fields.
 
 use super::self_test::{Item, QUESTIONS, Test};
-use super::{Answer, DUE_AFTER, KEPT_ANSWERS, Mistake, Record, internal};
+use super::{Answer, DUE_AFTER, KEPT_ANSWERS, Mistake, Record, progress};
 use crate::teaching::practice::Kind;
 use serde_json::{Value, json};
 
@@ -18,7 +18,7 @@ impl Record {
             record.solve_challenge(id);
         }
         for (id, pages) in elements("passed").filter_map(parse_passed_pages) {
-            internal::pass(&mut record, id, &pages);
+            progress::pass(&mut record, id, &pages);
         }
         for (id, page) in elements("stops").filter_map(parse_stop) {
             record.visit(id, page);

@@ -4,8 +4,7 @@
 //! A practice question is identified by its kind and its seed. A wrong answer schedules that kind for review.
 
 mod file;
-#[doc(hidden)]
-pub mod internal;
+pub mod progress;
 mod self_test;
 pub mod words;
 
@@ -218,7 +217,7 @@ impl Record {
         let before = self.clone();
         other.lessons.iter().for_each(|id| self.finish_lesson(id));
         other.challenges.iter().for_each(|id| self.solve_challenge(id));
-        other.passed.iter().for_each(|(id, pages)| internal::pass(self, id, pages));
+        other.passed.iter().for_each(|(id, pages)| progress::pass(self, id, pages));
         self.merge_last_opened_pages(other, &before);
         let new_answer_count = self.merge_answers(other);
         if let Some(other_test) = &other.test

@@ -2,12 +2,12 @@
 //! and weak topics, and reports the topics with wrong answers.
 
 use super::{Record, Score};
-use crate::teaching::practice::internal::{Posed, pose};
 use crate::teaching::practice::{Kind, Question};
+use crate::teaching::practice::{Posed, pose};
 use crate::teaching::topics::{TOPICS, Topic};
-use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::Lesson;
 use consensus_engine::simulation::Random;
+use consensus_engine::sorting::CompactSort;
 use std::rc::Rc;
 
 /// The number of questions in a test.

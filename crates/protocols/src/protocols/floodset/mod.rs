@@ -47,6 +47,7 @@ pub mod variant;
 
 pub use super::flooding::Round;
 
+use crate::protocol::NodeSet;
 use crate::protocol::{
     Command, Context, Datum, Fact, FieldValue, Inspect, LogEntry, NodeId, NodeRole, NodeSummary, Protocol,
     ProtocolInfo, Pseudocode, Reductions, Setup, TimerPurpose, Value, Variable, Wait,
@@ -273,15 +274,9 @@ impl Inspect for FloodSet {
 
 impl Reductions for FloodSet {}
 
-/// Items for the playground's other crates. They are not part of the public API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    use crate::protocol::NodeSet;
-
-    /// Returns the node's current round and the nodes whose sets have arrived in it, or `None` if the node has not
-    /// begun round 1, knows no value, or has decided.
-    pub fn open_round(node: &super::FloodSet) -> Option<(u32, NodeSet)> {
-        let is_open = node.rounds.round > 0 && !node.w.is_empty() && node.decided.is_none();
-        is_open.then_some((node.rounds.round, node.rounds.heard))
-    }
+/// Returns the node's current round and the nodes whose sets have arrived in it, or `None` if the node has not
+/// begun round 1, knows no value, or has decided.
+pub fn open_round(node: &FloodSet) -> Option<(u32, NodeSet)> {
+    let is_open = node.rounds.round > 0 && !node.w.is_empty() && node.decided.is_none();
+    is_open.then_some((node.rounds.round, node.rounds.heard))
 }

@@ -278,13 +278,7 @@ impl Reductions for FloodSetLog {
     }
 }
 
-/// Items for the playground's other crates. They are not part of the public API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    use crate::protocol::NodeSet;
-
-    /// Returns the nodes whose sets have arrived during the node's current round.
-    pub fn heard(node: &super::FloodSetLog) -> NodeSet {
-        node.rounds.heard
-    }
+/// Returns the nodes whose sets have arrived during the node's current round.
+pub fn heard(node: &FloodSetLog) -> NodeSet {
+    node.rounds.heard
 }

@@ -71,7 +71,6 @@ mod acceptor;
 pub mod config;
 mod learner;
 pub mod message;
-#[doc(hidden)]
 pub mod owners;
 mod proposer;
 pub mod pseudocode;

@@ -98,7 +98,6 @@ const INFO: &ProtocolInfo = &ProtocolInfo {
 
 impl Sequencer {
     /// Returns the messages that wait for one with a lower number, in their order.
-    #[doc(hidden)]
     pub fn held_back(&self) -> impl Iterator<Item = Command> + '_ {
         self.pending.iter().map(|(_, envelope)| envelope.command)
     }

@@ -79,7 +79,6 @@ impl Zab {
     }
 
     /// Returns this node's vote for itself.
-    #[doc(hidden)]
     pub fn own_vote(&self) -> Vote {
         let lost = Reverse(self.lost_repeats / MAX_VOTE_REPEATS);
         Vote { lost, epoch: self.current_epoch, zxid: self.history.last_zxid(), leader: self.me }

@@ -31,7 +31,6 @@ pub struct Explanation {
     /// What would end the stall.
     pub ending: String,
     /// The part of `ending` that does more than name the repairs.
-    #[doc(hidden)]
     pub outlook: String,
 }
 

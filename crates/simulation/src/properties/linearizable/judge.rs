@@ -212,7 +212,6 @@ impl<H: Borrow<History>> Judge<H> {
     }
 
     /// Returns the operations of `conflict` without those that are pending at the end of its prefix.
-    #[doc(hidden)]
     pub fn completed(&self, conflict: &Conflict) -> Vec<u32> {
         let Some((register, _)) = self.prefix(conflict) else { return Vec::new() };
         conflict.operations.iter().copied().filter(|id| register.ends_at(*id).is_some()).collect()

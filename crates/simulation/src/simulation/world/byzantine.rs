@@ -27,7 +27,6 @@ pub struct TooManyLiars {
 
 impl TooManyLiars {
     /// Returns the broken assumption if `scenario` configures more Byzantine nodes than its protocol tolerates.
-    #[doc(hidden)]
     pub fn of(scenario: &Scenario) -> Option<TooManyLiars> {
         let liars = ByzantineConfig::read(&scenario.setup()).ok()?;
         TooManyLiars::check(scenario, liars.nodes.len(), liars.from_us)

@@ -23,14 +23,12 @@ impl World {
     }
 
     /// Returns whether the run ended because nothing more could happen, so that its state is final.
-    #[doc(hidden)]
     pub fn is_at_rest(&self) -> bool {
         matches!(self.ended, Some(EndReason::Quiescent | EndReason::Idle))
     }
 
     /// Returns whether the run has reached the time `at`, in µs. The clock stops at the last event, so this is also
     /// true if the next event comes after `at`.
-    #[doc(hidden)]
     pub fn has_reached(&self, at: u64) -> bool {
         let is_past = |world: &World| world.now >= at || world.is_at_rest();
         if is_past(self) {
@@ -53,7 +51,6 @@ impl World {
     }
 
     /// Returns the step of the script that has ended the run, if there is one.
-    #[doc(hidden)]
     pub fn failed_step(&self) -> Option<&StepFailure> {
         self.script.failure.as_ref()
     }

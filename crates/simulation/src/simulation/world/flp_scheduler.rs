@@ -28,7 +28,6 @@ pub trait Adversary {
     fn plan(&self, world: &World) -> Vec<Pick>;
 
     /// Works like [`Adversary::plan`], but returns `None` to end a run for which there is no more time.
-    #[doc(hidden)]
     fn try_plan(&self, world: &World) -> Option<Vec<Pick>> {
         Some(self.plan(world))
     }

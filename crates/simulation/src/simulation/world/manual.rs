@@ -47,7 +47,6 @@ impl World {
 
     /// Returns the number of events before the first of the unanswered client retries with which a manual run ended, if
     /// any.
-    #[doc(hidden)]
     pub fn events_before_final_retries(&self) -> Option<u32> {
         self.final_retries().map(|retries| retries.first_event)
     }

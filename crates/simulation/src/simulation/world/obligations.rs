@@ -82,7 +82,6 @@ impl World {
     }
 
     /// Returns whether the protocol promises progress in this run at present.
-    #[doc(hidden)]
     pub fn promises_progress(&self) -> bool {
         self.conditions(None).promised
     }
@@ -146,7 +145,6 @@ impl World {
     /// Returns the start of the latest round, in µs, if the protocol is randomised and bad luck can still explain why
     /// it has not decided. Asynchronous consensus needs randomness (Fischer, Lynch and Paterson 1985), and has no fixed
     /// deadline.
-    #[doc(hidden)]
     pub fn last_toss(&self) -> Option<u64> {
         let info = self.scenario.protocol;
         let tosses_coins = info.problem == Problem::Consensus && info.model().randomised;
@@ -159,7 +157,6 @@ impl World {
 
     /// Returns a current leader, or else a possible leader, that `client` cannot reach. Nodes do not forward requests,
     /// so the protocol is not required to answer such a client.
-    #[doc(hidden)]
     pub fn out_of_reach(&self, client: ClientId) -> Option<NodeId> {
         if !self.clients.tries_other_nodes() {
             return None;

@@ -19,7 +19,6 @@ use std::sync::Arc;
 impl World {
     /// Returns a client's display name, such as "client b". Workload clients get the first letters, and the one-shot
     /// clients of `propose` steps get the following ones.
-    #[doc(hidden)]
     pub fn client_name(&self, client: ClientId) -> String {
         let workload_count = self.scenario.clients.map_or(0, |clients| u32::from(clients.count));
         let index = match client.0.checked_sub(FIRST_ONE_SHOT) {
@@ -321,7 +320,6 @@ impl World {
 
     /// Returns when a new command was last delivered, in µs. For a replicated log, only a command's first delivery
     /// counts.
-    #[doc(hidden)]
     pub fn last_new_delivery_at(&self) -> u64 {
         self.progress.advanced_at
     }
@@ -347,13 +345,11 @@ impl World {
     }
 
     /// Returns the entry that is chosen at `index` of a replicated log, whether or not a node knows that.
-    #[doc(hidden)]
     pub fn chosen_entry(&self, index: u64) -> Option<LogEntry> {
         self.chosen.get(index)
     }
 
     /// Returns the highest index at which an entry is chosen, or 0.
-    #[doc(hidden)]
     pub fn last_chosen(&self) -> u64 {
         self.chosen.last()
     }

@@ -48,7 +48,6 @@ impl World {
 
     /// Lets the faults of the script follow their `roles`. The run rewrites each step when it is due, so its scenario
     /// repeats it without them.
-    #[doc(hidden)]
     pub fn follow_roles(&mut self, roles: &FaultRoles) {
         let has_roles = !roles.steps.is_empty() || roles.byzantine.is_some();
         if has_roles && self.scenario.protocol.model().leadership != LeaderModel::None {

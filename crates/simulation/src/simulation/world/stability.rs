@@ -131,7 +131,6 @@ impl World {
     }
 
     /// Returns the step that ends the late messages, or `None` if the network has its usual delays.
-    #[doc(hidden)]
     pub fn step_to_usual_delays(&self) -> Option<Verb> {
         let usual = self.scenario.usual_delays();
         let present = self.network.lateness.map_or(Verb::Stabilize, Verb::Destabilize);

@@ -22,7 +22,6 @@ pub(super) struct Suspension {
 
 impl World {
     /// Returns whether the user has suspended the clients, the timers and the script.
-    #[doc(hidden)]
     #[inline]
     pub fn is_suspended(&self) -> bool {
         self.suspension.is_some()

@@ -61,7 +61,6 @@ impl World {
     }
 
     /// Returns how the nodes' timeouts have changed, oldest first. It is empty if the run records no trace.
-    #[doc(hidden)]
     pub fn timeout_changes(&self) -> impl DoubleEndedIterator<Item = &TimeoutChange> {
         self.nodes.timeout_changes.iter()
     }

@@ -217,7 +217,6 @@ impl World {
 
     /// Returns whether `property` is an unmet liveness property that is not required, because a timing assumption is
     /// broken.
-    #[doc(hidden)]
     pub fn is_excused_by_timing(&self, property: &Property) -> bool {
         let waits = matches!(property.status, Status::Pending { .. } | Status::Stalled { .. });
         property.liveness && waits && !self.timing_breaches().is_empty()

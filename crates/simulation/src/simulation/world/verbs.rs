@@ -57,7 +57,6 @@ impl World {
     }
 
     /// Returns whether the disk of a node that is not paused is writing.
-    #[doc(hidden)]
     pub fn is_writing(&self) -> bool {
         self.nodes.is_writing()
     }

@@ -138,7 +138,6 @@ impl World {
     }
 
     /// Returns whether an adversary is active and Δ does not limit it: in the asynchronous model, or before GST.
-    #[doc(hidden)]
     pub fn has_unbounded_adversary(&self) -> bool {
         self.has_active_adversary() && (self.network.config.model == Model::Asynchronous || self.is_before_gst())
     }
@@ -149,7 +148,6 @@ impl World {
     }
 
     /// Returns when the present adversary has first given up waiting for a receiver to change its epoch, in µs.
-    #[doc(hidden)]
     pub fn adversary_gave_up_at(&self) -> Option<u64> {
         self.withholding.gave_up_at.filter(|_| self.withholding.active)
     }

@@ -69,7 +69,6 @@ pub struct Mark {
     /// Always 1, because each message has a mark of its own.
     pub count: usize,
     /// Set if the message is late, so that it is a dot while it has no icon. Holds the icon, which gives the colour.
-    #[doc(hidden)]
     pub dot: Option<Glyph>,
     /// Its location on its path. The icon may lie off-centre, to avoid an obstacle or the edge of the gutter.
     pub(super) anchor: Point,

@@ -69,13 +69,11 @@ pub struct Way {
     pub kind: WayKind,
     pub end: End,
     /// How far it has faded, from 0 to 1.
-    #[doc(hidden)]
     pub faded: f64,
 }
 
 impl Way {
     /// Returns the fraction of the path that is drawn.
-    #[doc(hidden)]
     pub fn reach(&self) -> f64 {
         if let End::Stop(fraction) | End::AtMessage(fraction) = self.end { fraction } else { 1.0 }
     }
@@ -88,18 +86,13 @@ pub struct Flow {
     /// The nodes that the beat is about.
     pub highlighted: Vec<Rect>,
     /// The links, if the layout draws them.
-    #[doc(hidden)]
     pub lanes: Vec<Lane>,
     /// The dots from which the lanes of a column start.
-    #[doc(hidden)]
     pub senders: Vec<Point>,
     /// The centres of each Byzantine node's two twins, which a bar joins.
-    #[doc(hidden)]
     pub twins: Vec<[Point; 2]>,
-    #[doc(hidden)]
     pub timers: Vec<Timer>,
     /// The small marks for the rest of an all-to-all round.
-    #[doc(hidden)]
     pub background: Vec<Mark>,
     /// The thin lines for the messages that have no emphasised path in `ways`, and no lane.
     pub paths: Vec<Arc>,

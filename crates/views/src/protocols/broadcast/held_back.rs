@@ -19,7 +19,6 @@ use std::rc::Rc;
 const MAX_NAMED: usize = 2;
 
 /// The name and the colour of a message. This type is internal to the playground.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 pub struct Name {
     pub text: Rc<str>,
@@ -27,7 +26,6 @@ pub struct Name {
 }
 
 /// The messages that one node holds back. This type is internal to the playground.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct HeldBack {
@@ -111,7 +109,6 @@ pub fn note(world: &World, node: NodeId) -> Option<String> {
 }
 
 /// Returns the nodes that hold a message back because an earlier one is missing.
-#[doc(hidden)]
 pub fn nodes_with_gap(world: &World) -> NodeSet {
     if world.scenario().protocol.problem != Problem::Broadcast {
         return NodeSet::default();

@@ -5,7 +5,6 @@
 //! are not set here keep the defaults of `neutral::VIEW`.
 
 pub mod comparison;
-#[doc(hidden)]
 pub mod counterexample;
 pub mod held_back;
 pub mod orders;

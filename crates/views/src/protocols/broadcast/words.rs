@@ -106,7 +106,6 @@ fn describe_skipped_message(orders: &Orders) -> Option<String> {
 }
 
 /// Returns the legend for the outlined tiles, which are a counterexample to `order`.
-#[doc(hidden)]
 pub fn outlined(order: Order) -> &'static str {
     match order {
         Order::Fifo => "Outlined: one sender’s messages, swapped.",

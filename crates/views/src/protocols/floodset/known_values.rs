@@ -10,9 +10,9 @@ use crate::colour::Label;
 use crate::perspective::Perspective;
 use crate::protocols::past::Past;
 use crate::state::cluster::{Cluster, Status};
-use consensus_engine::internal::CompactSort;
 use consensus_engine::protocol::{NodeId, NodeSet, Value};
 use consensus_engine::protocols::floodset::variant::{Broken, VARIANTS};
+use consensus_engine::sorting::CompactSort;
 
 pub use super::flooding::VARIABLES;
 

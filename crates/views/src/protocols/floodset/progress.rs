@@ -5,7 +5,7 @@
 use crate::protocols::facts::state_of;
 use crate::protocols::work::{OpenWork, Tally, Work};
 use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::floodset::{FloodSet, internal};
+use consensus_engine::protocols::floodset::{FloodSet, open_round};
 use consensus_engine::simulation::World;
 
 const LEGEND: &str = "Each box stands for a node, and fills when its set arrives. A round ends by the clock, however \
@@ -18,6 +18,6 @@ pub(super) fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
 
 /// Returns the senders that `node` has heard from, or `None` if it is down or has no round in progress.
 fn node_progress(world: &World, node: NodeId) -> Option<Work> {
-    let (round, heard) = internal::open_round(state_of::<FloodSet>(world, node)?)?;
+    let (round, heard) = open_round(state_of::<FloodSet>(world, node)?)?;
     Some(Work::default().with_tally(Tally::of_round(world, node, heard), format!("round {round}")))
 }

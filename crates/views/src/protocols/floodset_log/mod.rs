@@ -13,7 +13,7 @@ use super::{ProtocolView, neutral};
 use crate::claims::OrderClaim;
 use crate::colour::Names;
 use consensus_engine::protocol::{Command, Datum, NodeId, NodeRole};
-use consensus_engine::protocols::floodset_log::{FloodSetLog, internal};
+use consensus_engine::protocols::floodset_log::{self, FloodSetLog};
 use consensus_engine::simulation::World;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
@@ -107,5 +107,5 @@ fn node_progress(world: &World, node: NodeId) -> Option<Work> {
     if state.flooded().is_empty() {
         return Some(work);
     }
-    Some(work.with_tally(Tally::of_round(world, node, internal::heard(state)), note))
+    Some(work.with_tally(Tally::of_round(world, node, floodset_log::heard(state)), note))
 }

@@ -19,13 +19,10 @@ pub(super) const RECORDED: [&str; 8] =
 // Indexes into `RECORDED`.
 const PROPOSAL: usize = 0;
 const PROMISED: usize = 1;
-#[doc(hidden)]
 pub const ACCEPTED_IN: usize = 2;
-#[doc(hidden)]
 pub const ACCEPTED: usize = 3;
 const BALLOT: usize = 4;
 const PHASE: usize = 5;
-#[doc(hidden)]
 pub const DECIDED: usize = 6;
 const PROMISES: usize = 7;
 
@@ -139,40 +136,33 @@ pub struct Attempts {
     pub possible: Vec<Label>,
 }
 
-/// Helpers for the page. They are not part of the stable API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    use super::{Acceptor, Attempt, Attempts};
-    use consensus_engine::protocol::NodeId;
+/// The number of log columns that a ballot needs for its promises beside its acceptances.
+pub const COLUMNS_PER_BALLOT: u64 = 4;
 
-    /// The number of log columns that a ballot needs for its promises beside its acceptances.
-    pub const COLUMNS_PER_BALLOT: u64 = 4;
+/// Returns whether the Accept of a ballot has never reached a node, which by now takes part in a higher ballot.
+pub fn has_missed_accept(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> bool {
+    let acceptor = &attempt.acceptors[node.index()];
+    let mut higher = attempts.shown().filter(|other| other.ballot > attempt.ballot);
+    let takes_part = |other: &Attempt| {
+        let later = &other.acceptors[node.index()];
+        later.promised || later.accepted.is_some()
+    };
+    attempt.proposes.is_some() && acceptor.accepted.is_none() && !acceptor.too_late && higher.any(takes_part)
+}
 
-    /// Returns whether the Accept of a ballot has never reached a node, which by now takes part in a higher ballot.
-    pub fn has_missed_accept(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> bool {
-        let acceptor = &attempt.acceptors[node.index()];
-        let mut higher = attempts.shown().filter(|other| other.ballot > attempt.ballot);
-        let takes_part = |other: &Attempt| {
-            let later = &other.acceptors[node.index()];
-            later.promised || later.accepted.is_some()
-        };
-        attempt.proposes.is_some() && acceptor.accepted.is_none() && !acceptor.too_late && higher.any(takes_part)
-    }
+/// Returns whether an acceptor's decision is shown in this ballot's column. A decision appears under the ballots
+/// that chose the value. If a deliberately broken variant decides an unchosen value, it appears under those that
+/// propose it.
+pub fn shows_decision(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> bool {
+    let is_chosen = || attempts.shown().any(|other| other.chosen && other.proposes == attempt.proposes);
+    acceptor.knows && (attempt.chosen || !is_chosen())
+}
 
-    /// Returns whether an acceptor's decision is shown in this ballot's column. A decision appears under the ballots
-    /// that chose the value. If a deliberately broken variant decides an unchosen value, it appears under those that
-    /// propose it.
-    pub fn shows_decision(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> bool {
-        let is_chosen = || attempts.shown().any(|other| other.chosen && other.proposes == attempt.proposes);
-        acceptor.knows && (attempt.chosen || !is_chosen())
-    }
-
-    /// Returns whether this ballot's column is the last one that shows a node's decision. Only that column says of a
-    /// node that it has learned the value without accepting it.
-    pub fn is_last_with_decision(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> bool {
-        let deciding = attempts.shown().filter(|other| shows_decision(&other.acceptors[node.index()], other, attempts));
-        deciding.map(|other| other.ballot).max() == Some(attempt.ballot)
-    }
+/// Returns whether this ballot's column is the last one that shows a node's decision. Only that column says of a
+/// node that it has learned the value without accepting it.
+pub fn is_last_with_decision(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> bool {
+    let deciding = attempts.shown().filter(|other| shows_decision(&other.acceptors[node.index()], other, attempts));
+    deciding.map(|other| other.ballot).max() == Some(attempt.ballot)
 }
 
 /// The number of ballots that are shown after the folded ones.

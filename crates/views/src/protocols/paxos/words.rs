@@ -3,8 +3,8 @@
 //! The page shows these descriptions when the user inspects a message or a node. The labels of the protocol's
 //! visualisation are here too.
 
-use super::attempts::internal::{has_missed_accept, shows_decision};
 use super::attempts::{Acceptor, Attempt, Attempts};
+use super::attempts::{has_missed_accept, shows_decision};
 use crate::english::{count, nodes, number, quoted, upper};
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
@@ -82,7 +82,6 @@ pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<
 pub const PROMISED: &str = "promised";
 pub const ACCEPTED: &str = "accepted";
 pub const HAS_NOTHING: &str = "had no value";
-#[doc(hidden)]
 pub const HAD: &str = "had";
 pub const ATTEMPT: &str = "ballot";
 pub const BY: &str = "by";

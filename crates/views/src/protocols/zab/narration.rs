@@ -7,11 +7,11 @@
 use crate::protocols::facts::state_of;
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{FieldValue, NodeId, Purpose};
 use consensus_engine::protocols::zab::Zab;
 use consensus_engine::protocols::zab::pseudocode as rule;
 use consensus_engine::simulation::World;
+use consensus_engine::trace::TraceMessage;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[

@@ -33,19 +33,18 @@ pub use split::{Takeover, takeovers};
 
 use super::files::{ChallengeFile, ChallengeNotes, Fields, Header, Limits};
 use super::{Draft, Kind};
-use consensus_engine::internal::CompactSort;
 use consensus_engine::learning::{Challenge, DocumentError};
 use consensus_engine::properties::Name;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Condition, Recording, Scenario, json, library, link};
 use consensus_engine::session::Session;
+use consensus_engine::sorting::CompactSort;
 use serde_json::{Value, json};
 
 /// The maximum number of takeover points to try when looking for one that reproduces a script's violation.
 const MAX_TAKEOVER_ATTEMPTS: usize = 40;
 
 /// The highest move limit that a lecturer can set.
-#[doc(hidden)]
 pub const MAX_MOVE_LIMIT: u16 = 1000;
 
 /// The number of choices when a student is asked which rule a broken protocol variant omits.

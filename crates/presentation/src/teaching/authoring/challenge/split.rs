@@ -9,12 +9,12 @@
 
 use super::allowed::is_move;
 use super::{ChallengeError, words};
-use consensus_engine::internal::CompactSort;
-use consensus_engine::internal::Control;
 use consensus_engine::learning::solution;
+use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use consensus_engine::sorting::CompactSort;
 use consensus_views::interventions;
 
 /// The range of time for which the run is simulated after the last move. Within it, the time that the lecturer watched

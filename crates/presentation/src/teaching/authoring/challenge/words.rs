@@ -284,13 +284,7 @@ fn truncate(text: &str, max_chars: usize) -> String {
     text.chars().take(max_chars).collect()
 }
 
-/// Items for the playground's web page. They are not part of the supported API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    use super::*;
-
-    /// Describes a move of the solution as an instruction to students. It may name a role, such as the leader.
-    pub fn step_in(step: &Step, scenario: &Scenario) -> Option<String> {
-        instruction(&step.verb, scenario).map(|description| with_time(step, description))
-    }
+/// Describes a move of the solution as an instruction to students. It may name a role, such as the leader.
+pub fn step_in(step: &Step, scenario: &Scenario) -> Option<String> {
+    instruction(&step.verb, scenario).map(|description| with_time(step, description))
 }

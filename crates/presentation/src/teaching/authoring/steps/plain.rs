@@ -2,7 +2,7 @@
 //! on a slide's JSON.
 
 use crate::teaching::authoring::files::{Fields, PlainFile};
-use consensus_engine::learning::internal::PlainSlide;
+use consensus_engine::learning::PlainSlide;
 use serde_json::{Value, json};
 
 pub const ADD_PLAIN_SLIDE: &str = "Add a slide without a run";

@@ -9,7 +9,7 @@
 use super::{SlideError, words};
 use crate::teaching::authoring::files::{Fields, SlideFile, StopFile};
 use consensus_engine::learning::deck::{Narration, Run};
-use consensus_engine::learning::internal::{DeckEntry, DeckFile};
+use consensus_engine::learning::{DeckEntry, DeckFile};
 use consensus_engine::scenario::{Recording, RecordingError, Scheduler, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;

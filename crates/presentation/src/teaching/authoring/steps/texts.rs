@@ -4,7 +4,7 @@ use super::{ContentError, TextError, words};
 use crate::teaching::authoring::files::{Fields, LessonFile, PlainFile, SlideFile, StepFile, slides, steps};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::deck::Narration;
-use consensus_engine::learning::internal::{DeckFile, PlainSlide};
+use consensus_engine::learning::{DeckFile, PlainSlide};
 use serde_json::Value;
 
 /// The maximum number of words in the text of a lesson step.

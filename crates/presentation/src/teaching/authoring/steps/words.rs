@@ -2,7 +2,7 @@
 //! of a run, and a *stop* is a beat at which a slide pauses.
 
 use crate::teaching::authoring::files::{Fields, SlideFile, StepFile};
-use consensus_engine::learning::internal::PlainSlide;
+use consensus_engine::learning::PlainSlide;
 use consensus_engine::scenario::Scenario;
 use consensus_views::{english, setup};
 use serde_json::Value;

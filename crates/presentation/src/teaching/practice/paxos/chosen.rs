@@ -9,7 +9,7 @@ use crate::teaching::practice::question::{Cell, Posed, Question, Row, Table, lab
 use crate::teaching::practice::run::{NODES, QUORUM};
 use crate::teaching::practice::{Kind, find_question, positions};
 use crate::teaching::topics;
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_engine::protocol::{NodeId, Protocol};
 use consensus_engine::protocols::paxos::message::PaxosMessage;
 use consensus_engine::protocols::paxos::stable::Proposal;

@@ -9,10 +9,10 @@ use crate::teaching::practice::question::{Posed, Question, Row, Table, indexes_w
 use crate::teaching::practice::run::{NODES, QUORUM};
 use crate::teaching::practice::{Kind, positions};
 use crate::teaching::topics;
-use consensus_engine::internal::english;
+use consensus_engine::english;
 use consensus_engine::protocol::{LogEntry, NodeId, Protocol};
 use consensus_engine::protocols::raft::{Raft, RaftMessage};
-use consensus_position::internal::Position;
+use consensus_position::Position;
 
 pub const ELECTABLE: Kind = Kind {
     id: "raft-electable",

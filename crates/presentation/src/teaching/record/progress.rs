@@ -6,10 +6,10 @@
 use super::{Item, Record, Test, Weakness};
 use crate::teaching::learning::course::pages;
 use crate::teaching::practice::KINDS;
-use crate::teaching::practice::internal::Posed;
-use consensus_engine::internal::CompactSort;
+use crate::teaching::practice::Posed;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson};
+use consensus_engine::sorting::CompactSort;
 use std::rc::Rc;
 
 /// Limits the passed pages that are inferred from a stored page number, which could be arbitrarily large.
