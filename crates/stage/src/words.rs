@@ -21,23 +21,14 @@ pub const LABEL: &str = "The nodes and their logs";
 pub const ONE_RECEIVER: &str = "Select a node to bring the messages to it forward.";
 /// The label of the commit line: its bold part and its regular part.
 pub const CONFIRMED: (&str, &str) = ("Committed", "up to here");
-/// Replaces "up to here" if no node of this side knows of the commit yet.
-pub const BY_OTHERS: &str = "by the others up to here";
 /// Replaces "up to here" if another side has committed later entries.
 const MORE_ELSEWHERE: &str = "up to here; more elsewhere";
-/// Replaces "up to here" if no committed command is visible.
-pub const FURTHER_LEFT: &str = "further left";
 /// Explains the small messages in a large cluster.
 pub const DOTS: &str = "The moving dots are messages.";
 pub const NO_MESSAGE_PASSES: &str = "no message passes";
 pub(crate) const EXCEPT_FOR_CLIENTS: &str = ", but clients reach both sides";
-pub const ENOUGH: &str = "a quorum";
-pub const ENOUGH_TO_ELECT: &str = "a quorum, without a leader";
-pub const NEVER_ENOUGH: &str = "no quorum";
-pub const NEEDED: &str = "that a quorum needs";
 /// The caption of a replicated log. It is phrased as a goal, because the run may be about to violate it.
 pub const CAPTION: &str = "Goal: total order broadcast";
-pub const CAPTION_BROKEN: &str = CAPTION;
 pub(crate) const CAPTION_WITH_LIARS: &str = "Goal: one order on every honest node (total order broadcast)";
 /// Explains the frames around the rows in a run with a Byzantine node.
 pub(crate) const AUDIENCE: &str = "A frame: one Byzantine copy, and the nodes that hear it";
@@ -53,7 +44,6 @@ pub const ARROW_KEYS: &str = "The up and down arrow keys move between the nodes,
 pub const DETAILS: &str = "Details";
 pub const PAUSED: &str = "paused";
 pub const NOT_STARTED: &str = "not started";
-pub const ASKS: &str = "candidate";
 pub const RECOVERS: &str = "recovering";
 pub const NEVER: &str = "never heard from";
 pub const AGAIN: &str = "sent twice, applied once";
@@ -61,7 +51,6 @@ pub const AGAIN: &str = "sent twice, applied once";
 pub(crate) const SENT_TWICE: &str = "sent twice";
 pub(crate) const WITHOUT_COMMAND: &str = "no command";
 pub const VOTES: [&str; 2] = ["votes for it", "does not"];
-pub const OF_CLIENT: &str = "A2: client A’s second command";
 pub const LOST: &str = "lost message";
 /// The legend's labels for the states of links, for a timer, and for a message that its receiver holds back.
 pub(crate) const CUT_LINK: &str = "cut link";
@@ -234,11 +223,6 @@ pub fn sequence_number(number: u64) -> String {
     format!("#{number}")
 }
 
-/// Describes an entry's index and epoch, for screen readers.
-pub fn entry_place(position: u64, epoch_word: &str, written_in: u64) -> String {
-    format!("{INDEX} {position}, {}", epoch(epoch_word, written_in))
-}
-
 /// Works like [`sender`], but abbreviates a single sender to "n0→".
 pub(crate) fn short_sender(senders: NodeSet) -> String {
     match senders.iter().next() {
@@ -375,9 +359,6 @@ pub fn behind(count: u64) -> String {
     }
 }
 
-/// Labels uncommitted entries whose commands have been committed in other entries.
-pub const CONFIRMED_ELSEWHERE: &str = "stale duplicates";
-
 pub fn waiting(count: usize) -> String {
     if count == 1 { "1 command waits".to_owned() } else { format!("{count} commands wait") }
 }
@@ -399,10 +380,6 @@ pub fn epochs(word: &str, numbered: bool) -> String {
 /// Formats the size of a side of the network, as in "Three of five".
 pub fn side(nodes: usize, all: usize) -> String {
     format!("{} of {}", english::upper(&english::number(nodes)), english::number(all))
-}
-
-pub fn cut_between(above: NodeId, below: NodeId) -> String {
-    format!("Partition the network between {above} and {below}")
 }
 
 /// Returns the label of an election timer.

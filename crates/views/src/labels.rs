@@ -6,14 +6,12 @@ pub const NAME: &str = "Consensus playground";
 /// The links at the top.
 pub mod top {
     pub const LABEL: &str = "Site";
-    pub const LESSONS: &str = "Lessons";
     pub const SCENARIOS: &str = "Scenarios";
     pub const SHARE: &str = "Share";
 }
 
 /// The labels around the headline, including the actions that a visitor can apply to a node.
 pub mod act {
-    pub const OR: &str = "or";
     pub const SETTLE: &str = "Let all arrive";
     pub const A_NODE: &str = "a node";
     pub const CRASH: &str = "Crash";
@@ -122,10 +120,6 @@ pub fn stalled(cause: &str) -> String {
 pub const ENDED: &str = "The run has ended. Step back to change it.";
 /// Shown when the browser cannot read a file.
 pub const NOT_READ: &str = "The file could not be read.";
-/// Shown when there is no earlier milestone, such as an election or a fault, to jump to.
-pub const NO_MARK: &str = "No important event comes before this one. Press Home to go to the start.";
-/// Shown when the search for the next milestone reaches its limit. The run stays where the search stopped.
-pub const NO_MARK_YET: &str = "No important event has happened for a long time. Press Space to play on.";
 /// Shown when a presenter steps forward on a slide, but nothing new follows soon.
 pub const NO_STOP_NEAR: &str = "Nothing new happens soon. Press Space to play on.";
 /// Shown when there is no further narrated step because the run is stalled.
@@ -136,14 +130,6 @@ pub const AT_END: &str = "The run has ended. Step back to see it again.";
 pub const AT_REST: &str = "Nothing more happens by itself. Step back to see it again.";
 /// Shown on stepping back at the start of the run.
 pub const AT_START: &str = "This is the start of the run.";
-
-/// Explains, in the view of a single node, that it cannot know why other nodes are silent.
-pub const CANNOT_TELL: &str = "It cannot tell whether they are slow, disconnected or crashed.";
-
-/// Returns the notice that a new run has started: its title, or its setup if it has no title.
-pub fn new_run(title: &str, protocol: &str, nodes: u8, seed: u64) -> String {
-    if title.is_empty() { format!("A new run: {protocol}, {nodes} nodes, seed {seed}.") } else { format!("{title}.") }
-}
 
 /// Returns the notice that a shared link has been opened at the given event.
 pub fn opened(event: u32) -> String {

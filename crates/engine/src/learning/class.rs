@@ -47,7 +47,7 @@ pub use row::{Row, id_within};
 pub use table::Table;
 
 use super::challenge::Challenge;
-use super::grade::{Grade, grade_claim};
+use super::grade::grade_claim;
 use consensus_simulation::scenario::link;
 
 /// Size limits. A table that exceeds any of them except `LINKS` is rejected before any row is marked.
@@ -81,23 +81,11 @@ pub struct Submission {
     pub link: String,
 }
 
-impl Submission {
-    fn row(&self) -> Row {
-        Row::of_answer(&self.name, &self.link)
-    }
-}
-
 /// Returns the submissions of a table, and whether it has a heading. A table that [`Table::read`] rejects has none.
 pub fn read(text: &str) -> (Vec<Submission>, bool) {
     let Ok(table) = Table::parse(text) else { return (Vec::new(), false) };
     let submission = |row: &Row| Submission { name: row.name.clone(), link: row.first_answer() };
     (table.rows.iter().map(submission).collect(), table.has_heading_row())
-}
-
-/// Returns the grade of each submission, or a message that says why it could not be graded.
-pub fn grade_all(challenge: &Challenge, submissions: &[Submission], threads: usize) -> Vec<Result<Grade, String>> {
-    let rows: Vec<Row> = submissions.iter().map(Submission::row).collect();
-    mark_all(challenge, &rows, threads).map(|mark| mark.grade).collect()
 }
 
 /// Marks the rows one by one. All claims have the same grade, so the checker searches at most once.
@@ -108,13 +96,4 @@ pub fn mark_all(challenge: &Challenge, rows: &[Row], threads: usize) -> impl Ite
         let cached_grade = || claim_grade.get_or_insert_with(search).clone();
         mark(challenge, row, cached_grade)
     })
-}
-
-/// Returns the first of the `challenges` to which the most submissions belong.
-pub fn challenge_of<'a, C: AsRef<Challenge>>(
-    challenges: impl Iterator<Item = &'a C>,
-    submissions: &[Submission],
-) -> Option<&'a C> {
-    let rows: Vec<Row> = submissions.iter().map(Submission::row).collect();
-    likely_challenges(challenges, &rows).into_iter().next()
 }

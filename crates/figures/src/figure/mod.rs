@@ -75,7 +75,7 @@ pub use options::{Options, WIDTH_MM};
 
 use crate::spacetime::columns::MAX_NODES;
 use consensus_engine::protocol::{NodeId, SettingsError};
-use consensus_engine::scenario::{Recording, Scheduler};
+use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_narration::beats;
@@ -143,11 +143,6 @@ pub struct Request {
 }
 
 impl Request {
-    /// Returns whether a time axis is ruled out as the default. Hardly any time passes under a manual scheduler.
-    pub fn steps_by_default(session: &Session) -> bool {
-        session.scenario().network.scheduler == Scheduler::Manual
-    }
-
     /// Returns the requested kind of figure, or the default.
     pub fn kind(&self) -> Kind {
         self.kind.unwrap_or(if self.from.is_some() || self.steps.is_some() { Kind::Spacetime } else { Kind::Rows })

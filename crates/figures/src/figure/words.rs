@@ -31,12 +31,10 @@ pub const AT: &str = "At";
 pub const UNIT: &str = "Unit";
 pub const UNITS: [&str; 2] = ["milliseconds", "events"];
 pub const AXIS: &str = "Axis";
-pub const TIME_AXIS: &str = "Time";
 /// The placeholder in the empty field for the beginning.
 pub const AUTOMATIC: &str = "automatic";
 /// The placeholder in the empty field for the end.
 pub const NOW: &str = "now";
-pub const AXES: [&str; 3] = [AUTOMATIC, "time", "steps"];
 pub const EPISODE: &str = "Episode";
 pub const WIDTH: &str = "Width, mm";
 pub const MESSAGES: &str = "Messages";
@@ -44,7 +42,6 @@ pub const HEARTBEATS: &str = "heartbeats, too";
 pub const BARE: &str = "Bare, for an exam: without the outcome";
 pub const PREVIEW: &str = "Preview of the figure";
 pub const SAVE: [&str; 3] = ["Save SVG", "Save PNG", "Save Mermaid"];
-pub const NOT_A_MOMENT: &str = "enter a whole number, or leave the field empty";
 pub const NO_PNG: &str = "this browser could not make the PNG; save the SVG instead";
 
 // Legend entries and headings.

@@ -49,15 +49,10 @@ pub const FAST: &str = "Remove the slowdown";
 pub const SKEW: &str = "Set its clock ahead by 200 ms";
 pub const WRITE: &str = "Write to it";
 pub const LINKS: &str = "Its links";
-pub const MORE_ACTIONS: &str = "Other actions, and its state";
 pub const SEE_AS: &str = "See only what it knows";
 pub const SEE_ALL: &str = "See everything again";
 
 // The links of a node.
-pub const LINKS_NOTE: &str = "Each direction can be cut or slowed down.";
-/// Replaces [`LINKS_NOTE`] if the links deliver messages in order.
-pub const CONNECTIONS_NOTE: &str =
-    "Nodes talk over connections, as with TCP: a cut stops both directions. Each direction can be slowed down.";
 pub const CUT: &str = "Cut";
 pub const JOIN: &str = "Reconnect";
 pub const SLOW_LINK: &str = "+200 ms";

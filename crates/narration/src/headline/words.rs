@@ -48,8 +48,6 @@ pub(super) const OPEN_RANDOMISED_LOG: &str = "See a log that it cannot stop";
 pub(super) const OPEN_SYNCHRONOUS_RUN: &str = "See it in the network that it assumes";
 /// The button that opens PBFT with an equivocating primary.
 pub(super) const OPEN_PBFT: &str = "See PBFT tolerate a Byzantine node";
-/// The button that opens a broadcast in which two nodes deliver in different orders.
-pub const DISAGREE: &str = "See two orders, with FIFO broadcast";
 /// The button that lets one node order all messages.
 pub const NUMBER_THEM: &str = "Let one node number all messages";
 /// The introduction to a run of a deliberately broken protocol variant.

@@ -3,7 +3,6 @@
 
 use super::Player;
 use consensus_engine::session::Session;
-use consensus_views::state::flights;
 
 /// The maximum number of events to search for the next milestone.
 const MAX_SEARCHED_EVENTS: u32 = 20_000;
@@ -75,12 +74,6 @@ impl Player {
     /// Goes to the last computed event.
     pub fn end(&mut self) {
         self.navigate(|session| session.seek(session.head().events()));
-    }
-
-    /// Jumps to the next messages in flight without animation, for visitors who prefer reduced motion.
-    pub fn next_messages(&mut self) {
-        let at = self.navigate(flights::next);
-        self.show_at(at);
     }
 
     /// Goes to the next milestone, simulating further if necessary. Returns false if none is within the search limit.

@@ -8,7 +8,6 @@ pub const LABEL: &str = "Time";
 pub const PLAY: &str = "Play";
 pub const PAUSE: &str = "Pause";
 pub const AGAIN: &str = "Play again from the start";
-pub const NEXT_MESSAGES: &str = "Next messages";
 pub const SCRUB: &str = "Timeline: drag to go back";
 pub const SPEED: &str = "Speed";
 pub const QUIET: &str = "fast-forward";

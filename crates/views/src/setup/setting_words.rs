@@ -40,9 +40,6 @@ pub const MACHINE: &str = "State machine";
 pub const MACHINES: [&str; 3] = ["log", "register", "key–value"];
 pub const THINK: &str = "Pause between operations (ms)";
 pub const APPLY: &str = "Start the run";
-pub const NOT_A_NUMBER: &str = "expected a whole number";
-pub const NOT_A_RANGE: &str = "expected two numbers, as in 150–300";
-pub const NOT_A_SHARE: &str = "expected a number from 0 to 100";
 
 /// Maps the field paths of a scenario file to their labels in the dialog.
 const FIELD_LABELS: [(&str, &str); 7] = [

@@ -23,8 +23,6 @@ pub const NO_EDITOR: &str = "Only a challenge, a lesson, slides or a course can 
 pub const BAR: &str = "Make something from this run";
 pub const CLOSE_BAR: &str = "Close the lecturer’s tools";
 pub const AS_STUDENT: &str = "This is what your students see.";
-pub const MARKED_HERE: &str =
-    "This browser keeps your challenge for marking. To mark in another one, save your copy in the editor.";
 pub const BACK_TO_EDITOR: &str = "Back to the editor";
 
 pub fn kind(kind: Kind) -> &'static str {

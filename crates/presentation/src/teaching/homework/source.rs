@@ -107,13 +107,6 @@ impl Source {
         }
     }
 
-    /// Returns the lecturer's copy as JSON, or `None` if no challenge in it includes its solution.
-    pub fn own_copy(&self) -> Option<String> {
-        let has_solution =
-            self.assignments.iter().filter_map(Assignment::challenge).any(|challenge| !challenge.handout);
-        if has_solution { self.json.as_object().map(json::file) } else { None }
-    }
-
     pub fn title(&self) -> &str {
         self.json["title"].as_str().unwrap_or_default()
     }

@@ -28,25 +28,18 @@ pub const PREVIOUS: &str = "Previous question";
 // Shown to the lecturer who prepares a handout.
 pub const PREPARE: &str = "Make homework";
 pub const CHOOSE: &str = "Open your file";
-pub const CHOOSE_NOTE: &str = "Open a challenge, a practice set, a lesson, a collection, or an HTML file that you handed out. You get a students’ copy without the solutions, or a package for your learning platform. The file stays in your browser.";
-pub const PREPARE_NOTE: &str = "Give students their copy, and keep your own file: it marks their links.";
 pub const STUDENTS_COPY: &str = "This is the students’ copy. It can mark their runs, but only your own file judges a claim that a challenge is impossible.";
-pub const NO_HOMEWORK: &str =
-    "This file holds no homework. Open your own copy (JSON), or the HTML file that you saved for your students.";
 pub const SET_NOTE: &str = "Give students this link. Each of them gets different questions.";
 pub const FINDING: &str = "Replaying your solution on each instance …";
 pub const READY: &str = "Ready to hand out";
 pub const NO_HANDOUT: &str = "This file makes no students’ copy.";
 pub const MARK: &str = "Open your students’ links";
 pub const KEEP_HINTS: &str = "Keep the hints";
-pub const SAVE_HANDOUT: &str = "Save the students’ copy";
-pub const SAVE_PACKAGE: &str = "Save as a SCORM package";
 
 // The class list, and embedding homework in a web page.
 pub const OPEN_CLASS: &str = "Open your class list";
 pub const CLASS_NOTE: &str = "Without a class list, two students can draw the same instance.";
 pub const ID_COLUMN: &str = "Column with the IDs";
-pub const EMBED: &str = "Embed it in a web page";
 pub const EMBED_NOTE: &str = "HTML for your course page, with the students’ copy inside. Moodle’s editor removes it; there, use the SCORM package.";
 pub const EMBED_FOLDER: &str = "Put the playground’s site beside that page, into a folder “playground”.";
 

@@ -18,13 +18,9 @@ pub const LOADING: &str = "One moment …";
 pub const CHALLENGES: &str = "Challenges";
 pub const BACK: &str = "Back to the run";
 pub const OPEN_FILE: &str = "Open a file";
-pub const CLASS_FILE: &str =
-    "To mark a class, open a text file or a table with a line for each student: the name, a comma, and the link.";
 pub const SAVE: &str = "Take your progress with you";
 pub const DONE: &str = "done";
 pub const NO_CHALLENGE: &str = "None of these links belongs to a challenge that is open here";
-pub const MARKS: [&str; 3] = ["Name", "Solved", "Why not"];
-pub const SAVE_MARKS: &str = "Save as a table (CSV)";
 pub const YES: &str = "yes";
 pub const NO: &str = "no";
 pub const NOT_IN_COLLECTION: &str =
@@ -151,7 +147,6 @@ pub const CLAIM_NOTE: &str =
     "Some challenges are impossible. Say so, and the checker searches for a counterexample within bounds.";
 pub const EXAMINING: &str = "Checking the claim …";
 pub const POSSIBLE: &str = "It can be done. Try again.";
-pub const NOT_SETTLED: &str = "Inconclusive: the checker reached a bound before it had seen every state.";
 pub const HAND_IN: &str = "Get the link to hand it in";
 pub const HAND_IN_TITLE: &str = "Hand in";
 pub const HAND_IN_NOTE: &str = "This link is your answer. Copy it and paste the whole address as plain text. Do not hide it \

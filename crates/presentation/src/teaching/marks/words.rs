@@ -38,9 +38,7 @@ pub(super) const ONLY_A_FILE: &str =
 pub(super) const NO_SUBMISSION: &str = "the table shows no submission";
 pub(super) const NO_TIMES: &str =
     "the table has no column with the times of submission, so the deadline cannot be checked";
-pub const WORKSHEET_NOTE: &str = "Only the empty grades are filled in. Upload the file to Moodle as it is.";
 pub const DECIDE: &str = "These answers need your decision";
-pub const DECISIONS: [&str; 3] = ["Leave the grade empty", "Give full points", "Give 0 points"];
 pub const NO_GRADES: &str = "no column “Grade” for points was recognised; download the grading worksheet of an assignment that is graded in points, if necessary in English, and leave its columns as they are";
 pub(super) const SCALE: &str = "the assignment is graded on a scale, so its worksheet takes no points; set its grade type to “Point” in Moodle, or enter the marks by hand";
 pub const NOT_UTF_8: &str = "the file is not UTF-8; take the worksheet as the learning platform has written it";

@@ -202,12 +202,6 @@ impl Worksheet {
         chosen.or(maximum).ok_or_else(|| InputError::Refused(words::no_maximum(self.unparsed_maximum.as_deref())))
     }
 
-    /// Returns the indexes of the rows that need the lecturer's decision under the default policy.
-    pub fn open_rows(&self, marks: &[Mark]) -> Vec<usize> {
-        let rows = 0..self.grades.len().min(marks.len());
-        rows.filter(|row| self.outcome(*row, &marks[*row], Points::ZERO, &Policy::default()).is_open).collect()
-    }
-
     /// Computes the new grade of each row.
     ///
     /// All quiz attempts of a student get the grade of the best one, because the gradebook keeps only one of them. An
@@ -272,12 +266,6 @@ impl Worksheet {
     pub fn fill_by(&self, marks: &[Mark], points: Points, policy: &Policy) -> Result<Filled, InputError> {
         check_links(marks)?;
         Ok(self.patch_grades(marks, points, policy))
-    }
-
-    /// Fills in the grades, applying the lecturer's `decisions`. The caller must run [`check_links`] first.
-    pub fn fill_decided(&self, marks: &[Mark], points: Points, decisions: &Decisions) -> Filled {
-        let decisions = decisions.iter().map(|(row, awards_points)| (*row, *awards_points)).collect();
-        self.patch_grades(marks, points, &Policy { decisions, ..Policy::default() })
     }
 
     fn patch_grades(&self, marks: &[Mark], points: Points, policy: &Policy) -> Filled {

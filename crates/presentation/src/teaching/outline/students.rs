@@ -38,11 +38,6 @@ impl StudentsCopy {
         Ok(StudentsCopy { file: file.clone(), handouts })
     }
 
-    /// Returns whether this copy was made from `file`.
-    pub fn is_of(&self, file: &Value) -> bool {
-        self.file == *file
-    }
-
     /// Gives each of `students` a different instance of each personalised challenge.
     pub fn set_class(&mut self, students: &[Student]) {
         self.handouts.iter_mut().for_each(|handout| handout.set_class(students.to_vec()));

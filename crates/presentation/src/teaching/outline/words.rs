@@ -18,13 +18,9 @@ pub const CLOSE: &str = "Close this course";
 pub const NO_DECK: &str = "This course does not have these slides.";
 
 // Starting or opening a course.
-pub const MY_COURSE: &str = "My course";
 pub const ABOUT: &str = "Collect lessons, homework and slides under a title, and save them as one file or one folder.";
 pub const START: &str = "Start a new course";
-pub const START_FROM_SHIPPED: &str = "Start from the shipped course";
-pub const START_FROM_THIS: &str = "Start from this course";
 pub const OPEN: &str = "Open a saved course";
-pub const OPEN_NOTE: &str = "Your own copy, the HTML file and the zip file all open again.";
 pub const NEW_TITLE: &str = "My course";
 pub const UNTITLED: &str = "Without a title";
 pub const TITLE: &str = "Title";
@@ -65,14 +61,6 @@ pub const NO_QUESTIONS: &str = "Choose at least one question.";
 // Step 3: saving the course.
 pub const SAVE: &str = "3. Save";
 pub const PREVIEW: &str = "See it as a student";
-pub const FOR_STUDENTS: &str = "For your students";
-pub const STUDENTS_NOTE: &str = "The HTML file opens from a disk. The folder is for a web server. Both leave out \
-    the solutions of your own challenges.";
-pub const SAVE_PAGE: &str = "Save as one HTML file";
-pub const SAVE_FOLDER: &str = "Save as a folder (zip)";
-pub const FOR_LECTURER: &str = "For you";
-pub const LECTURER_NOTE: &str = "Keep this copy to yourself. It has the solutions, and it marks your students’ links.";
-pub const SAVE_OWN: &str = "Save your copy (JSON)";
 pub const PACKING: &str = "Packing the course …";
 pub const CANCEL: &str = "Cancel";
 pub const NO_TITLE: &str = "Give the course a title of at most 100 characters.";

@@ -12,8 +12,6 @@ use consensus_views::text;
 
 /// The size of a message that is drawn as a plain arrowhead, px.
 const ARROWHEAD_SIZE: f64 = 9.0;
-/// The height of the badge with a count, as a multiple of the font size.
-const BADGE_SIZE: f64 = 1.2;
 /// The smallest font for the name of a command, px.
 const MIN_FONT: f64 = 11.0;
 /// The width that the name of a command may take even in a narrow gutter, px. It holds a command such as `x = 5`.
@@ -131,13 +129,6 @@ impl Mark {
     /// Returns the mark's area at a fraction of a path, shifted if necessary to stay inside the gutter.
     pub(super) fn area_at(&self, gutter: &Gutter, arc: &Arc, fraction: f64) -> Rect {
         self.area_around(gutter, arc.at(fraction))
-    }
-
-    /// Returns the area of the badge that shows a [`count`](Mark::count) above 1, on the icon's top left corner.
-    pub fn badge(&self) -> Rect {
-        let digits = f64::from(self.count.max(1).ilog10() + 1);
-        let (width, height) = (BADGE_SIZE * self.font * (1.0 + digits) / 2.0, BADGE_SIZE * self.font);
-        Rect::new(self.area.x - 0.6 * width, self.area.y - 0.6 * height, width, height)
     }
 
     /// Moves the icon to a point of its path.

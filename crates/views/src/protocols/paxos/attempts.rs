@@ -80,11 +80,6 @@ impl Attempt {
         self.conflicting_reports().find(|(node, _)| !self.acceptors[node.index()].unheard)
     }
 
-    /// Returns an acceptor with another value whose promise came too late for the proposer, and that value.
-    pub fn ignored_late(&self) -> Option<(NodeId, &Label)> {
-        self.conflicting_reports().find(|(node, _)| self.acceptors[node.index()].unheard)
-    }
-
     /// Returns the acceptors that reported a value other than the proposed one, each with that value.
     fn conflicting_reports(&self) -> impl Iterator<Item = (NodeId, &Label)> {
         let acceptors = NodeId::all(self.acceptors.len()).zip(&self.acceptors);

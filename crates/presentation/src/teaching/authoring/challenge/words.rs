@@ -33,7 +33,6 @@ pub const TAKEOVER: &str = "Students take over";
 pub const PLAY_AGAIN: &str = "Change it on the stage";
 pub const WORDS: &str = "What students read";
 pub const RULES: &str = "After solving it, students choose the missing rule. Check that only the first one is broken here; they see them shuffled.";
-pub const GIVE_HINTS: &str = "Hand the hints out, too";
 pub const PERSONAL: &str = "Give each student a run of their own";
 
 // Trying the challenge and handing it out.
@@ -41,10 +40,6 @@ pub const OUTCOME: &str = "Is it ready?";
 pub const CONFIRM_TEXTS: &str = "The texts still fit";
 pub const TRY: &str = "Try it as a student";
 pub const HAND_OUT: &str = "Hand it out:";
-pub const AS_PAGE: &str = "As one HTML file";
-pub const AS_PACKAGE: &str = "As a SCORM package";
-pub const AS_EMBEDDING: &str = "Embedded in a page";
-pub const OTHERWISE: &str = "With a class list, or as a JSON file";
 pub const FIRST_MOVE: &str = "Make your moves, then:";
 /// The ID under which the lecturer tries a personal challenge.
 pub const TRIAL_ID: &str = "trial";

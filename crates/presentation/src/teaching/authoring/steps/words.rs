@@ -65,8 +65,6 @@ pub const STATEMENT: &str = "Statement";
 pub const SOURCE: &str = "Source";
 pub const NO_STEPS: &str = "The lesson has no step yet. Add one from a run.";
 pub const MORE_STEPS: &str = "Add a step from a run";
-pub const COPY_LESSON: &str = "Copy a lesson";
-pub const COPY_NOTE: &str = "Start from a lesson of the playground, and change its steps and words.";
 
 // The slide editor.
 pub const SLIDES: &str = "Slides";
