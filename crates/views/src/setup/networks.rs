@@ -186,7 +186,7 @@ pub(super) fn round_down_to_ms(us: u64) -> u64 {
     us / 1000 * 1000
 }
 
-/// Returns the first time from [`OPENS_AT_US`] on at which a follower times out although its leader is up, µs.
+/// Returns the first time from `OPENS_AT_US` on at which a follower times out although its leader is up, µs.
 pub fn first_suspicion(scenario: &Scenario) -> Option<u64> {
     let mut tracer = Tracer::new(Session::initial_world(Recording::new(scenario.clone())).ok()?);
     while tracer.world().now() < LATEST_SUSPICION_US {

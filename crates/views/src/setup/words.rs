@@ -44,7 +44,7 @@ pub fn promises(model: Model) -> [&'static str; 4] {
 }
 
 /// Describes the guarantees that the protocol lacks in the scenario's network model, if any. The page uses
-/// [`Outlook`](crate::network::Outlook) instead, which also considers what has happened in the run.
+/// [`Outlook`] instead, which also considers what has happened in the run.
 pub fn outside_model(scenario: &Scenario) -> Option<String> {
     let world = consensus_engine::session::Session::try_new(scenario.clone()).ok()?.world().clone();
     let (warning, note) = network::words::note(scenario.protocol, Timing::Kept, Outlook::of(&world, Timing::Kept))?;

@@ -118,7 +118,7 @@ fn check_linearizability_both_ways(file: &Value) -> (bool, usize) {
     let session = super::runs::run(file);
     let history = report::history(session.world());
     let holds = property(&session, "Linearizability").status == Status::Holds;
-    let verdict = linearizable::try_parse(&history).ok().and_then(|history| linearizable::check(&history).linearizable);
+    let verdict = linearizable::parse(&history).ok().and_then(|history| linearizable::check(&history).linearizable);
     assert_eq!(verdict, history.contains(r#""type":"ok""#).then_some(holds), "{file}");
     (holds, history.matches(r#""type":"info""#).count())
 }

@@ -126,7 +126,7 @@ fn exactly_once_violation(world: &World) -> Option<String> {
 }
 
 fn check_history(world: &World) -> linearizable::Verdict {
-    match linearizable::try_parse(&report::history(world)) {
+    match linearizable::parse(&report::history(world)) {
         Err(linearizable::HistoryError::NoOperations) => linearizable::check(&linearizable::History::default()),
         history => linearizable::check(&history.expect("a history")),
     }

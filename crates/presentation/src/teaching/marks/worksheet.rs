@@ -138,7 +138,7 @@ pub struct Outcome {
     pub is_protected: bool,
 }
 
-/// Maps indexes from [`Worksheet::open_rows`] to whether the lecturer awards the points.
+/// Maps the indexes of the rows that wait for a decision to whether the lecturer awards the points.
 pub type Decisions = BTreeMap<usize, bool>;
 
 /// A worksheet with the grades filled in.
