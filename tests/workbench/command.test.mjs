@@ -76,7 +76,7 @@ test("a folder is marked student by student, whatever the others hand in", () =>
   const { status, stdout } = command("exercise", "broadcast", "--submissions", "class");
   const expected = [
     /^name +passed +reason$/,
-    /^=cmd\.js +no +.*line 1: Error: +\[2J/,
+    /^'=cmd\.js +no +.*line 1: Error: \\u001b\[2J/,
     /^Ada +yes +the best of 2 programs counts$/,
     /^Alan\.js +no +.*10 million steps/,
     /^Grace\.txt +no +.*No duplication/,
