@@ -87,10 +87,10 @@ fn file_offer(route: &Route) -> Option<Html> {
     let url = address::shareable_url(route);
     let onclick = move |_| download::save("run.txt", &url);
     Some(html! {
-        <div class="copy">
+        <>
             <p class="soft">{ page_words::TOO_LONG_TO_SHARE }</p>
-            <button type="button" class="button" {onclick}>{ page_words::SAVE_RUN }</button>
-        </div>
+            <p><button type="button" class="button" {onclick}>{ page_words::SAVE_RUN }</button></p>
+        </>
     })
 }
 

@@ -339,7 +339,7 @@ pub(super) fn flagged(flag: Flag, names: &str) -> String {
 
 pub(super) fn identical_links(names: &str) -> String {
     format!(
-        "{names} handed in a link that another student has, too; all get the points, because only a personal link shows who made it"
+        "{names} handed in a link that another student has, too; that costs no points, because only a personal link shows who made it"
     )
 }
 
