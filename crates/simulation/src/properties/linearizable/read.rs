@@ -260,6 +260,18 @@ fn keyword(json: &Json) -> Option<String> {
     Some(json.as_str()?.trim().trim_start_matches(':').to_ascii_lowercase())
 }
 
+/// Parses the first column of an entry, which may be in quotes.
+fn parse_process(column: &str) -> Option<Process> {
+    if !column.contains(char::is_alphanumeric) || column.starts_with(['[', '(']) != column.ends_with([']', ')']) {
+        return None;
+    }
+    Process::from_text(unquoted(column))
+}
+
+fn unquoted(column: &str) -> &str {
+    column.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(column)
+}
+
 fn parse_kind(word: &str) -> Option<Kind> {
     Some(match word {
         "invoke" => Kind::Invoke,

@@ -8,7 +8,8 @@ use super::super::history::Kind;
 use super::super::process::Process;
 use super::skipped::SkippedLines;
 use super::{
-    Fields, FieldsCallback, MAX_LINE_BYTES, Malformed, begins_with_row, edn, forms, parse_function, parse_kind, quoted,
+    Fields, FieldsCallback, MAX_LINE_BYTES, Malformed, begins_with_row, edn, forms, parse_function, parse_kind,
+    parse_process, quoted, unquoted,
 };
 use serde_json::Value as Json;
 
@@ -82,18 +83,6 @@ fn begins_with_columns(text: &str, has_prefix: bool, skipped: &SkippedLines<'_>)
         return has_colons || !has_prefix;
     }
     has_colons && kind == Some(Kind::Invoke) && !process_column.ends_with(":type")
-}
-
-/// Parses the first column of an entry, which may be in quotes.
-pub(super) fn parse_process(column: &str) -> Option<Process> {
-    if !column.contains(char::is_alphanumeric) || column.starts_with(['[', '(']) != column.ends_with([']', ')']) {
-        return None;
-    }
-    Process::from_text(unquoted(column))
-}
-
-fn unquoted(column: &str) -> &str {
-    column.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(column)
 }
 
 /// Reads the first four columns. In a completion, a fifth one describes an error.

@@ -6,8 +6,7 @@
 use super::super::error::{EntryError, HistoryError};
 use super::super::history::Kind;
 use super::super::process::Process;
-use super::columns::parse_process;
-use super::{Fields, parse_function, parse_kind, quoted};
+use super::{Fields, parse_function, parse_kind, parse_process, quoted};
 use indexmap::IndexMap;
 
 #[derive(Clone, Copy)]
