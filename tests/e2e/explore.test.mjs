@@ -282,13 +282,8 @@ test("the clients see their own operations only, and a history of another system
     return page.locator("input[type=file]").setInputFiles(file);
   };
   await openHistory("hello");
-<<<<<<< HEAD
   await refused(page, /^This text cannot be read as a history: line 1/);
-  await openHistory(headless("history", "www/scenarios/bugs/raft-lease-ignores-drift.json"));
-=======
-  await refused(page, /^This file cannot be read as a history: line 1/);
   await openHistory(runCli("history", "www/scenarios/bugs/raft-lease-ignores-drift.json"));
->>>>>>> c71c1564 (cli: remove the second name of the program)
   await headline(page, /^Process 65537 read nothing after process 65536 had written new/);
   await button(page, "What a file looks like").click();
   await headline(page, /^Process 2 read 1 after process 1 had read 2/);
