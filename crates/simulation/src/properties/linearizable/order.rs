@@ -59,8 +59,7 @@ pub(super) fn arrange(
         if timestamps.is_ambiguous() {
             return Ok(());
         }
-        let is_partly_unreadable = timestamps.has_unreadable && timestamps.times.iter().any(Option::is_some);
-        if requested.is_none() && (is_out_of_order || is_partly_unreadable) {
+        if requested.is_none() && (is_out_of_order || timestamps.has_unreadable) {
             history.order_doubt = Some(OrderDoubt::Unusable(error));
         } else {
             add_order_notice(history, timestamps, Some(Order::File));

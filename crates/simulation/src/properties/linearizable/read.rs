@@ -24,7 +24,6 @@ use super::quote::{MAX_QUOTED_CHARS, quoted};
 use super::time::Time;
 use decoder::{EntryDecoder, FileFeatures};
 use indexmap::IndexMap;
-use other_fields::OtherFields;
 use serde::Deserialize;
 use serde_json::Value as Json;
 
@@ -87,9 +86,6 @@ pub fn parse_with(text: &str, options: &Options) -> Result<History, HistoryError
     if features.marker {
         history.conventions.push("an info entry without a process is skipped");
     }
-    if features.unreadable_time && timestamps.times.iter().all(Option::is_none) {
-        history.conventions.push("the times cannot be read, so the order of the file counts");
-    }
     order::arrange(&mut history, &timestamps, options.order)?;
     Ok(history)
 }
@@ -126,7 +122,7 @@ fn read(text: &str, each: &mut EntryCallback<'_>) -> Result<FileFeatures, Histor
     let mut decoder = EntryDecoder::default();
     let mut on_fields = |line, fields| decoder.decode_record(line, fields, each);
     let other_fields = match Notation::of(text) {
-        Notation::Columns => columns::read(text, &mut on_fields).map(|()| OtherFields::default()),
+        Notation::Columns => columns::read(text, &mut on_fields),
         notation => records::read(text, notation, &mut on_fields),
     }?;
     Ok(FileFeatures { other_fields, ..decoder.features })

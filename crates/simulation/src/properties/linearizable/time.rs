@@ -3,6 +3,7 @@
 use serde_json::{Number, Value as Json};
 
 const BILLION: i128 = 1_000_000_000;
+const MAX_DIGITS_SEARCHED: usize = 64;
 
 /// A timestamp in any unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,11 +18,31 @@ impl Time {
     pub fn parse(json: &Json) -> Option<Time> {
         match json {
             Json::Number(number) => Time::from_number(number),
-            Json::String(text) => Time::parse_date(text)
-                .or_else(|| Time::parse_date(&format!("2000-01-01T{text}")))
-                .or_else(|| Time::from_number(&text.parse::<Number>().ok()?)),
+            Json::String(text) => Time::parse_clock(text).or_else(|| Time::from_number(&text.parse::<Number>().ok()?)),
             _ => None,
         }
+    }
+
+    /// Returns the first date or time of day in `text`, such as the prefix of a line in a log.
+    pub fn find(text: &str) -> Option<&str> {
+        let is_in_time = |character: char| character.is_ascii_digit() || "-/:.,+TZ".contains(character);
+        let end_of = |start: usize| text[start..].find(|next| !is_in_time(next)).map_or(text.len(), |end| start + end);
+        text.match_indices(|character: char| character.is_ascii_digit()).take(MAX_DIGITS_SEARCHED).find_map(
+            |(start, _)| {
+                let end = end_of(start);
+                let end_after_space = if text[end..].starts_with(' ') { end_of(end + 1) } else { end };
+                let mut candidates =
+                    [end_after_space, end].into_iter().map(|end| text[start..end].trim_end_matches(':'));
+                candidates.find(|candidate| Time::parse_clock(candidate).is_some())
+            },
+        )
+    }
+
+    fn parse_clock(text: &str) -> Option<Time> {
+        if !text.contains(':') {
+            return None;
+        }
+        Time::parse_date(text).or_else(|| Time::parse_date(&format!("2000-01-01T{text}")))
     }
 
     fn from_number(number: &Number) -> Option<Time> {

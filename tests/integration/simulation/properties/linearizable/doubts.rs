@@ -105,9 +105,27 @@ fn a_verdict_must_hold_in_both_orders() {
         });
     let one_time_missing = late_invoke.replace(r#", "time": 510"#, "");
     let one_time_unreadable = late_invoke.replace("500", "\"5x0\"");
-    for text in
-        [late_invoke, &late_invoke.replace("time", "logged_at"), &times_of_day, &one_time_missing, &one_time_unreadable]
-    {
+    let all_times_unreadable = times_of_day.replace("09:14:", "Tuesday ");
+    let logged = |prefix: &str| {
+        [(1, "0 :invoke :write 1"), (5, "1 :invoke :read nil"), (2, "0 :ok :write 1"), (6, "1 :ok :read nil")]
+            .map(|(second, entry)| format!("{} {entry}\n", prefix.replace('#', &second.to_string())))
+            .concat()
+    };
+    for text in [
+        late_invoke,
+        &late_invoke.replace("time", "logged_at"),
+        &times_of_day,
+        &one_time_missing,
+        &one_time_unreadable,
+        &all_times_unreadable,
+        &logged("2027-01-05 10:00:0#,000 INFO jepsen.util -"),
+        &logged("2027-01-05 10:00:00,00#{GMT}\tINFO\t[jepsen worker 0] jepsen.util:"),
+        &logged("INFO [2027-01-0# 10:00:00,000] jepsen worker 0 - jepsen.util"),
+        &logged("2027/01/05 10:00:0# client.go:12:"),
+        &logged("time=2027-01-05T10:00:00.#+01:00 level=info"),
+        &logged("Jan  5 10:00:0# n1 client[77]:"),
+        &logged("[1700000000.#]"),
+    ] {
         let verdict = check(&parse(text).unwrap());
         assert!(
             matches!(&verdict.witness, Witness::Unsettled { unsettled } if unsettled.contains("--order")),

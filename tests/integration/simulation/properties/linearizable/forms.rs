@@ -193,8 +193,9 @@ fn a_stale_read_is_found_by_times_in_any_zone() {
             assert_eq!(verdict_and_notes(&text, &ordered(Order::Time)).0.linearizable, Some(expected), "{field}");
         }
     }
-    let (_, notes) = verdict_and_notes(&history("time", ["noon", "later"], ["dusk", "night"]), &Options::default());
-    assert!(notes.contains("the times cannot be read"), "{notes}");
+    let unreadable = history("time", ["noon", "later"], ["dusk", "night"]);
+    assert_eq!(verdict_and_notes(&unreadable, &Options::default()).0.linearizable, None);
+    assert_eq!(verdict_and_notes(&unreadable, &ordered(Order::File)).0.linearizable, Some(true));
 }
 
 /// Returns a history that lists one client's write and then another's read of null, at the given `times`. `begin` and

@@ -1,11 +1,14 @@
 //! Parses history entries written as columns of process, type, function and value: `3 :ok :cas [1 2]`.
 //!
-//! In a log file, an entry may follow the logger's prefix. Other lines are skipped, unless `skipped` finds that one may
+//! In a log file, an entry may follow the logger's prefix, which can give its time. Other lines are skipped, unless `skipped` finds that one may
 //! be a damaged entry.
 
 use super::super::error::{EntryError, HistoryError};
 use super::super::history::Kind;
+use super::super::order::TimeField;
 use super::super::process::Process;
+use super::super::time::Time;
+use super::other_fields::OtherFields;
 use super::skipped::SkippedLines;
 use super::{
     Fields, FieldsCallback, MAX_LINE_BYTES, Malformed, begins_with_row, edn, forms, parse_function, parse_kind,
@@ -14,10 +17,11 @@ use super::{
 use serde_json::Value as Json;
 
 /// Passes each client entry to `on_fields`. Fails if the text contains no entry, or a line that may be a damaged one.
-pub(super) fn read(text: &str, on_fields: &mut FieldsCallback<'_>) -> Result<(), HistoryError> {
+pub(super) fn read(text: &str, on_fields: &mut FieldsCallback<'_>) -> Result<OtherFields, HistoryError> {
     let lines = || (1..).zip(text.lines()).flat_map(|(number, line)| line.split('\r').map(move |part| (number, part)));
     let mut skipped = SkippedLines::default();
     let mut found_entry = false;
+    let mut other_fields = OtherFields::default();
     // A semicolon starts a comment.
     for (line_number, line) in lines().filter(|(_, line)| !line.trim_start().starts_with(';')) {
         let Some(entry) = find_entry(line, &skipped) else {
@@ -29,7 +33,15 @@ pub(super) fn read(text: &str, on_fields: &mut FieldsCallback<'_>) -> Result<(),
             return Err(EntryError::TooLong { max_bytes: MAX_LINE_BYTES }.at_line(line_number));
         }
         found_entry = true;
-        let fields = parse_fields(entry).map_err(|cause| cause.at_line(line_number))?;
+        let mut fields = parse_fields(entry).map_err(|cause| cause.at_line(line_number))?;
+        let prefix = &line[..line.len() - entry.len()];
+        if let Some(time) = Time::find(prefix) {
+            fields.time = time.into();
+        } else if let Some(number) = leading_number(prefix) {
+            // The number may also be that of a process or a line.
+            other_fields.time.get_or_insert_with(|| TimeField { name: number.to_owned(), is_certain: false });
+            fields.time = number.into();
+        }
         skipped.track(&fields);
         on_fields(line_number as u32, fields).map_err(|cause| cause.at_line(line_number))?;
     }
@@ -37,8 +49,13 @@ pub(super) fn read(text: &str, on_fields: &mut FieldsCallback<'_>) -> Result<(),
         Some((line_number, line)) if !found_entry => {
             Err(EntryError::UnknownNotation { found: quoted(line.trim()) }.at_line(line_number))
         }
-        _ => skipped.finish(),
+        _ => skipped.finish().map(|()| other_fields),
     }
+}
+
+fn leading_number(prefix: &str) -> Option<&str> {
+    let column = prefix.trim_start_matches(['[', ' ']).split([']', ' ', '\t']).next()?.trim_end_matches(':');
+    column.parse::<serde_json::Number>().is_ok().then_some(column)
 }
 
 /// Returns the entry in `line` without the logger's prefix, if there is one.
