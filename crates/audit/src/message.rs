@@ -17,6 +17,7 @@ use super::synonyms::{self, Synonyms};
 use classification::{classify, confirm_class, suggested_class};
 use consensus_simulation::properties::local_rules::raft::EntryId;
 use smallvec::SmallVec;
+use std::num::NonZeroU32;
 
 /// The keys under which a line can nest the fields of its message.
 const PAYLOAD_KEYS: [&str; 2] = ["fields", "body"];
@@ -62,8 +63,8 @@ pub(super) struct Message {
     /// The entries' terms, as pairs of a cumulative entry count and a term: the terms 4, 4, 5 give `[(2, 4), (3, 5)]`.
     /// Empty if the terms are unknown.
     pub entry_terms: SmallVec<[(u32, i64); 1]>,
-    /// A hash of each entry's command. Empty if the commands are unknown.
-    pub commands: SmallVec<[u32; 4]>,
+    /// A hash of each entry's command, if it has one. Empty if the terms are unknown.
+    pub commands: SmallVec<[Option<NonZeroU32>; 4]>,
 }
 
 impl Message {
@@ -204,13 +205,11 @@ impl Message {
                 Some((count, last_term)) if *last_term == term => *count = nth,
                 _ => terms.push((nth, term)),
             }
-            commands.extend(fields.get(Field::Command).map(|command| command.fingerprint(0) as u32));
+            commands.push(fields.get(Field::Command).map(|command| NonZeroU32::MIN | command.fingerprint(0) as u32));
         }
 
         self.entry_terms = terms;
-        if commands.len() == list.len() {
-            self.commands = commands;
-        }
+        self.commands = commands;
         Vec::new()
     }
 

@@ -56,6 +56,16 @@ fn a_correct_log_has_no_finding_or_suspicion() {
 }
 
 #[test]
+fn an_entry_without_a_command_hides_no_other_command() {
+    let changed = r#"{"term": 1, "command": "right"}"#;
+    let beside_a_no_op = log!("two-commands.log").replace(changed, &format!(r#"{changed}, {{"term": 1}}"#));
+    assert_eq!(report(&beside_a_no_op).audit.finding.map(|finding| finding.rule), Some("One command per entry"));
+
+    let misspelt = report(&log!("two-commands.log").replace(changed, r#"{"term": 1, "comand": "right"}"#));
+    assert_eq!(misspelt.audit.verdict(), consensus_audit::Verdict::Inconclusive);
+}
+
+#[test]
 fn no_part_of_a_correct_log_has_a_finding() {
     for text in CORRECT_LOGS {
         let lines = Vec::from_iter(text.split_inclusive('\n'));

@@ -25,6 +25,7 @@ use crate::message::Message;
 use crate::{Detail, Finding, Kind, Line, Log};
 use consensus_simulation::properties::local_rules::raft::{EntryId, RaftAct};
 use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroU32;
 
 pub(super) type CheckResult = Result<(), Box<Violation>>;
 
@@ -87,7 +88,7 @@ pub(super) struct Node<'a> {
 #[derive(Default)]
 pub(super) struct Commands {
     /// The hash of each entry's command, and the first event that has it.
-    pub known: BTreeMap<EntryId, (u32, u32)>,
+    pub known: BTreeMap<EntryId, (Option<NonZeroU32>, u32)>,
 }
 
 pub(super) struct Auditor<'a> {

@@ -60,6 +60,7 @@ pub(super) struct Coverage {
     pub lacks_request: Option<usize>,
     pub ambiguous_reply: Option<usize>,
     pub silent_voter: Option<usize>,
+    pub lacks_command: Option<usize>,
 }
 
 /// Something in a log that prevents a full check of `rules`.
@@ -84,9 +85,7 @@ impl Coverage {
         let mut checked = RULES.to_vec();
         let mut skipped = Vec::new();
         // Many programs do not log commands. Drop that rule silently, so that their logs still count as complete.
-        let has_entries = |message: &&Message| message.entries > Some(0);
-        let mut appends = log.messages.iter().filter(has_entries).peekable();
-        if appends.peek().is_none() || appends.any(|append| append.commands.is_empty()) {
+        if !log.messages.iter().flat_map(|message| &message.commands).any(Option::is_some) {
             checked.retain(|rule| *rule != ONE_COMMAND);
         }
 
@@ -141,7 +140,7 @@ impl Coverage {
     }
 
     /// Lists the obstacles that make a check incomplete, in the order in which they are reported.
-    fn obstacles(&self, log: &Log) -> [Obstacle; 14] {
+    fn obstacles(&self, log: &Log) -> [Obstacle; 15] {
         // An unread line may be the one that seems to be missing.
         let if_all_read = |event: Option<usize>| if log.accounting.unread().is_none() { event } else { None };
 
@@ -213,6 +212,11 @@ impl Coverage {
                 first_event: if_all_read(self.silent_voter),
                 rules: &[MAJORITY],
                 explanation: "A leader stops sending to a node, and may have removed it.",
+            },
+            Obstacle {
+                first_event: self.lacks_command,
+                rules: &[ONE_COMMAND],
+                explanation: "An entry has a command in one message, but not in another; print it in all of them.",
             },
             Obstacle {
                 first_event: log.has_uneven_runs.then_some(0),

@@ -58,7 +58,9 @@ impl Auditor<'_> {
             let Some((_, term)) = term_runs.peek().filter(|(_, term)| *term > 0) else { continue };
             let entry = EntryId { term: *term, index: previous + i64::from(nth) };
             let (known, first_event) = *self.commands.known.entry(entry).or_insert((*command, self.event as u32));
-            if known != *command {
+            if known.is_some() != command.is_some() {
+                self.coverage.lacks_command.get_or_insert(self.event);
+            } else if known != *command {
                 return Err(self.violation(Act::ChangesCommand { entry }, &[first_event as usize]));
             }
         }
