@@ -281,6 +281,7 @@ const READINGS: &[(&str, &[&str])] = &[
 const ERRORS: &[(&str, &str)] = &[
     ("S1: x(1) y(1)\nS2: x(1) (term 3)", "line 2, column 5: Give this command one term"),
     ("S1 1\nS2 1\nThanks", "line 3, column 1: This line looks like neither"),
+    ("A accepted 3 B promised 4", "line 1, column 14: This name could begin another node’s row"),
     ("S1: 1\nAnswer:", "line 2, column 1: This line looks like neither"),
     ("S1: x(1) y(1)\nS2: 1", "line 2, column 5: Another row has the command before"),
     ("P1: send a\nP2: receive a, lost", "line 2, column 16: Expected an event"),
@@ -337,7 +338,7 @@ const ERRORS: &[(&str, &str)] = &[
     ("P1: send a to P2\nP2:\nP3:", "line 1, column 12: A broadcast goes to every process"),
     ("P1: send a\nP2: deliver a from P2", "line 2, column 20: The row of P2 has no “send a”."),
     ("P1: send a, deliver", "line 1, column 13: Name the message"),
-    ("A sends x B sends y\nC delivers x", "line 1, column 11: This could be a process or a message"),
+    ("A sends x B sends y\nC delivers x", "line 1, column 11: This name could begin another node’s row"),
     ("A sends x before B sends y", "line 1, column 18: This could be a process or a message"),
     ("alice sends hi, bob sends bye", "line 1, column 17: This could be a process or a message"),
     ("p sends x, sends y\nq receives x, y delivers x", "line 2, column 15: This could be a process or a message"),

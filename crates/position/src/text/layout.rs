@@ -71,7 +71,7 @@ pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
         let parts = if must_not_split {
             vec![line.to_vec()]
         } else {
-            split_rows(line, is_only_line).iter().flat_map(|part| sentences::split(part)).collect()
+            split_rows(line, is_only_line).iter().flat_map(|part| sentences::split(part, context)).collect()
         };
         for part in parts {
             if let Some(statements) = notes::statements(&part) {

@@ -5,6 +5,7 @@
 //! subject  = name { ( "," | "and" ) name }         names of the same family as the line's first name
 //! ```
 
+use super::context::Context;
 use super::names::{self, Family, Name};
 use super::rows::head;
 use super::tokens::{OPENERS, SEPARATORS, Token, skip_while, top_level_offsets};
@@ -31,9 +32,9 @@ pub fn without_introduction(line: &[Token]) -> &[Token] {
 }
 
 /// Splits a row before each further subject.
-pub fn split(mut line: &[Token]) -> Vec<Vec<Token>> {
+pub fn split(mut line: &[Token], context: &mut Context) -> Vec<Vec<Token>> {
     let mut parts = Vec::new();
-    while let Some(start) = next_subject(line) {
+    while let Some(start) = next_subject(line, context) {
         let connectors = line[..start].iter().rev().take_while(|token| is_connector(token)).count();
         parts.push(line[..start - connectors].to_vec());
         line = &line[start..];
@@ -47,7 +48,7 @@ fn is_connector(token: &Token) -> bool {
 }
 
 /// Returns the offset of the second subject of a line.
-fn next_subject(line: &[Token]) -> Option<usize> {
+fn next_subject(line: &[Token], context: &mut Context) -> Option<usize> {
     let first = head(skip_while(line, |token| token.is_symbol(SEPARATORS)))?;
     // After `Alice:`, a capitalised word is more likely a label than a name.
     if first.family() == Family::Word && first.symbol.is_some() {
@@ -63,12 +64,20 @@ fn next_subject(line: &[Token]) -> Option<usize> {
     let body_start = line.len() - first.body.len();
     let state_start = (body_start..line.len()).find(|&offset| line[offset].is_number() || is_verb(&line[offset]))?;
     top_level_offsets(line).filter(|&offset| offset > state_start).find(|&offset| {
-        if !line[offset].after_space || !is_connector(&line[offset - 1]) {
+        let previous = &line[offset - 1];
+        let follows_value = previous.is_number() || (previous.is_identifier() && previous.meaning == Meaning::None);
+        let may_lack_connector = follows_value && first.symbol.is_none();
+        if !line[offset].after_space || !(is_connector(previous) || may_lack_connector) {
             return false;
         }
         let Some(Subject { names, has_commas, verb }) = subject(&line[offset..]) else { return false };
         if !names.iter().all(|name| is_node(&name.text)) {
             return false;
+        }
+        if !is_connector(previous) {
+            let message = "This name could begin another node’s row, so put each node on its own line.";
+            let readings = ["A name before a verb begins a row.", "A name before a verb is a value."];
+            return names.len() == 1 && context.choose(line[offset].location, message, readings);
         }
         let is_singular = verb.key.ends_with('s');
         if is_singular {
@@ -79,7 +88,7 @@ fn next_subject(line: &[Token]) -> Option<usize> {
             .iter()
             .rfind(|token| !is_connector(token))
             .is_some_and(|last| last.is_identifier() && is_node(&last.text));
-        !follows_name || (!has_commas && !line[offset - 1].is_word("and"))
+        !follows_name || (!has_commas && !previous.is_word("and"))
     })
 }
 
