@@ -83,6 +83,16 @@ fn exported_marks_keep_the_columns_of_the_table() {
 }
 
 #[test]
+fn a_row_that_needs_a_decision_is_exported_as_undecided() {
+    let table = table("Name,Link\nAda,LINK\nGrace,");
+    let mut marks = marks(&table);
+    marks[0].flag(class::Flag::Late, "late");
+    marks[1].flag(class::Flag::Extension, "extension");
+    let csv = class::to_csv(&table, &marks);
+    assert!(csv.contains(r#""Ada","undecided""#) && csv.contains(r#""Grace","undecided""#), "{csv}");
+}
+
+#[test]
 fn exported_cells_escape_spreadsheet_formulas() {
     let formula = Table::read(&case("page-formula.csv")).unwrap();
     assert_eq!(exported(&formula)[1..], [r#""'=1+1","yes","","""#, r#""José","yes","","""#]);

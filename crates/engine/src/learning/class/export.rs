@@ -1,6 +1,6 @@
 //! Writes the marks of a class as CSV for a spreadsheet.
 
-use super::marks::Mark;
+use super::marks::{Mark, Status};
 use super::table::Table;
 use csv::{QuoteStyle, Terminator, WriterBuilder};
 
@@ -31,7 +31,9 @@ pub fn to_csv(table: &Table, marks: &[Mark]) -> String {
         if has_scores {
             cells.push(mark.score.map(|score| score.right.to_string()).unwrap_or_default());
         }
-        cells.extend([mark.status.word().to_owned(), mark.reason().to_owned(), mark.notes.join("; ")]);
+        let is_yes_or_no = matches!(mark.status, Status::Met | Status::NotMet | Status::Missing);
+        let solved = if is_yes_or_no && mark.is_undecided(&[]) { "undecided" } else { mark.status.word() };
+        cells.extend([solved.to_owned(), mark.reason().to_owned(), mark.notes.join("; ")]);
         cells
     };
     csv(Some(table), &headings, &mut marks.iter().take(table.rows.len()).map(cells))
