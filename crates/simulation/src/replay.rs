@@ -9,7 +9,6 @@ pub use crate::simulation::fault_roles::{
 pub use crate::simulation::role_binder::Deviation;
 pub use roles::substitute_leader;
 
-use crate::scenario::control::Control;
 use crate::scenario::{Action, Pattern, Scenario, Step, Verb, bounds};
 use crate::simulation::{Options, StepOrigin, World};
 use crate::sorting::CompactSort;
@@ -77,11 +76,11 @@ impl FaultSchedule {
             let at_us = attempt.at_us + u64::from(must_follow);
             match attempt.resolved.clone().map_or_else(|| attempt.action.clone(), Action::Step) {
                 _ if is_by_user && is_taken_over => {}
-                action if takes_over(&action) => {
+                action if action.takes_over() => {
                     is_taken_over = true;
                     unscriptable.push(Omission::AfterTakeOver { at_us });
                 }
-                Action::Step(verb) if Control::of(&verb).is_none_or(Control::is_scriptable) => {
+                Action::Step(verb) if verb != Verb::HandBack => {
                     roles.push(StepRole { at_us, verb, leader: attempt.leader })
                 }
                 action => unscriptable.push(Omission::Action { at_us, action }),
@@ -95,7 +94,7 @@ impl FaultSchedule {
         let step = |role: &StepRole| Step { at_us: Some(role.at_us), verb: role.verb.clone(), optional: true };
         let mut script: Vec<Step> = roles.iter().map(step).chain(world.remaining_steps()).collect();
         script.compact_sort_by_key(|step| step.at_us);
-        roles.retain(|role| has_roles && Control::of(&role.verb).is_none());
+        roles.retain(|role| has_roles && !role.verb.changes_simulation());
         let roles = FaultRoles { steps: roles, byzantine: world.byzantine_role() };
         FaultSchedule { source: Scenario { script, ..Scenario::clone(scenario) }, roles, unscriptable }
     }
@@ -282,10 +281,6 @@ impl Binding {
 
 fn proposes_at(step: &Step, proposer: NodeId) -> bool {
     matches!(step.verb, Verb::Propose { node, .. } | Verb::ProposeOnce { node, .. } if node == proposer)
-}
-
-fn takes_over(action: &Action) -> bool {
-    matches!(action, Action::TakeOver { .. }) || Control::of_action(action) == Some(Control::Suspend)
 }
 
 /// Returns whether a step names a kind of message or a timer, which only one protocol has.

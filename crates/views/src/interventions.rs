@@ -8,7 +8,6 @@ use consensus_engine::protocol::known_settings::PRE_VOTE;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocol::{SettingValue, growing_timeouts};
 use consensus_engine::protocols::flooding;
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Model, Pattern, Scenario, Verb};
 use consensus_engine::simulation::World;
 
@@ -104,15 +103,6 @@ pub fn action_in(scenario: &Scenario, intervention: &Action) -> String {
 
 /// Returns the label for one step of a scenario's script.
 pub fn verb(verb: &Verb) -> String {
-    if let Some(control) = Control::of(verb) {
-        let label = match control {
-            Control::DisableTcp => "Switch off TCP’s repairs",
-            Control::Suspend => TAKE_OVER,
-            Control::HandBack => "Hand back",
-            Control::FixDelay(_) => "Set the delay of new messages",
-        };
-        return label.to_owned();
-    }
     match verb {
         Verb::Propose { node, value } | Verb::ProposeOnce { node, value } => format!("Write {value} to {node}"),
         Verb::Crash { node } => format!("Crash {node}"),
@@ -141,6 +131,10 @@ pub fn verb(verb: &Verb) -> String {
         Verb::Stabilize => "Let the network stabilise".to_owned(),
         Verb::StartAdversary => "Add an adversary".to_owned(),
         Verb::StopAdversary => "Stop the adversary".to_owned(),
+        Verb::DisableTcp => "Switch off TCP’s repairs".to_owned(),
+        Verb::FixDelay(_) => "Set the delay of new messages".to_owned(),
+        Verb::Suspend => TAKE_OVER.to_owned(),
+        Verb::HandBack => "Hand back".to_owned(),
         Verb::Settle => "Let all arrive".to_owned(),
         Verb::Expect { .. } => "Check an expectation".to_owned(),
     }

@@ -4,7 +4,6 @@
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::protocols::registry;
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
@@ -83,7 +82,7 @@ fn fifteen_seconds_tell_the_three_networks_apart() {
         let scenario = setup::with_model(&setup::with_protocol(&setup::opening(), protocol), model);
         let opens_at = scenario.opens_at_us.unwrap_or(0);
         // A prelude takes up to 15 s of its own.
-        let has_prelude = scenario.script.iter().any(|step| Control::fixes_delay(&step.verb));
+        let has_prelude = scenario.script.iter().any(|step| matches!(step.verb, Verb::FixDelay(_)));
         let player = watch(&scenario, if has_prelude { 30 } else { 15 });
         let (world, name) = (player.session().world(), format!("{} {model:?}", protocol.id));
         let late = delays(world).iter().filter(|(sent, us)| sent + us > opens_at && *us > 2 * DELTA_US).count();

@@ -5,7 +5,6 @@ use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
 use consensus_engine::replay::FaultSchedule;
 use consensus_engine::scenario::condition::NodeState;
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, LEADER, Lateness, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, Random, World};
@@ -215,7 +214,7 @@ fn a_smaller_cluster_gets_the_faults_that_fit_and_no_replay_of_nothing() {
 fn what_follows_taking_over_is_listed() {
     let mut player = opening();
     perform(&mut player, [Verb::Crash { node: NodeId(0) }]);
-    let [suspend, hand_back] = [Control::Suspend, Control::HandBack].map(Verb::from);
+    let [suspend, hand_back] = [Verb::Suspend, Verb::HandBack];
     perform(&mut player, [suspend, hand_back, Verb::Crash { node: NodeId(1) }]);
     choose_protocol(&mut player, "zab");
     changes::replay_faults(&mut player).unwrap();

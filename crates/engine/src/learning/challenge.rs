@@ -16,7 +16,6 @@ use super::solution;
 use crate::session::{ScriptError, Session};
 use consensus_protocols::protocol::{NodeId, SettingsError};
 use consensus_simulation::properties::Assumption;
-use consensus_simulation::scenario::control::Control;
 use consensus_simulation::scenario::fields::list;
 use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Step, Verb};
 
@@ -241,9 +240,6 @@ impl Challenge {
 
 /// Returns the entry of `allow` that permits `action`.
 pub fn verb(action: &Action) -> &'static str {
-    if let Some(control) = Control::of_action(action) {
-        return control.name();
-    }
     match action {
         Action::DeliverMessage { .. } => "deliver",
         Action::HoldMessage { .. } | Action::ReleaseMessage { .. } => "hold",
@@ -272,6 +268,10 @@ pub fn verb(action: &Action) -> &'static str {
             Verb::StopAdversary => "stop-adversary",
             Verb::Deliver { .. } => "deliver",
             Verb::Fire { .. } => "fire",
+            Verb::DisableTcp => "disable-tcp",
+            Verb::FixDelay(_) => "fix-delay",
+            Verb::Suspend => "suspend",
+            Verb::HandBack => "hand-back",
             Verb::Settle => "settle",
             Verb::Expect { .. } => "expect",
         },

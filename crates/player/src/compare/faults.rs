@@ -4,7 +4,6 @@
 use super::{Comparison, Fault, NEVER, words};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::replay::{FaultSchedule, with_nodes};
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Network, Scenario, Step, Verb};
 use consensus_engine::simulation::{EventKind, World};
 use consensus_views::setup::steps_with_times;
@@ -60,7 +59,6 @@ pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
     let mut faults = Vec::new();
     for (index, &(from, verb)) in steps.iter().enumerate() {
         let to = match verb {
-            _ if Control::of(verb).is_some() => continue,
             Verb::Slow { by_us: 0, .. } | Verb::SlowLink { by_us: 0, .. } => continue,
             Verb::Crash { .. }
             | Verb::Pause { .. }

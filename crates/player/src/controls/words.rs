@@ -1,7 +1,6 @@
 //! The labels of the buttons that add and repair faults, undo a change, and start again.
 
 use consensus_engine::protocol::{NodeSet, ProtocolInfo};
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};
 use consensus_views::english::{joined, lower, nodes};
 use consensus_views::interventions;
@@ -76,7 +75,7 @@ pub(crate) fn change(scenario: &Scenario, actions: &[Action]) -> String {
         parts.push(for_nodes("restart", restarted));
     }
     // Switching off TCP only prepares the action after it.
-    let is_listed = |action: &&Action| restarted_node(action).is_none() && **action != Control::DisableTcp.into();
+    let is_listed = |action: &&Action| restarted_node(action).is_none() && **action != Action::Step(Verb::DisableTcp);
     parts.extend(actions.iter().filter(is_listed).map(|action| describe_action(scenario, action)));
     parts.dedup();
     match &parts[..] {

@@ -5,7 +5,7 @@ use super::changes::{Outcome, act_together};
 use super::{DEFAULT_SPEED_INDEX, Player, SPEEDS};
 use crate::controls::words;
 use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::control::Control;
+use consensus_engine::scenario::Action;
 use consensus_engine::scenario::{Model, Scheduler, Verb};
 use consensus_narration::command::input::{self, CommandError};
 
@@ -24,17 +24,17 @@ pub fn obstacle(player: &Player) -> Option<&'static str> {
 /// Takes over at the present moment, or hands the run back.
 pub fn toggle(player: &mut Player) -> Outcome {
     if !is_on(player) {
-        return act_together(player, &[Control::Suspend.into()]);
+        return act_together(player, &[Action::Step(Verb::Suspend)]);
     }
     if player.session.scenario().network.scheduler == Scheduler::Manual {
         player.speed = SPEEDS[DEFAULT_SPEED_INDEX];
     }
-    act_together(player, &[Control::HandBack.into()])
+    act_together(player, &[Action::Step(Verb::HandBack)])
 }
 
 /// Returns whether the visitor has only just taken over, and is offered to [start from empty logs](super::changes::start_blank).
 pub fn offers_blank(player: &Player) -> bool {
-    player.session.world().interventions().last().is_some_and(|last| last.action == Control::Suspend.into())
+    player.session.world().interventions().last().is_some_and(|last| last.action == Action::Step(Verb::Suspend))
 }
 
 /// Returns the step that sends a typed command. In a story that is told by hand, its client never sends it again.

@@ -231,6 +231,33 @@ pub enum Verb {
     StartAdversary,
     /// The adversary releases all messages.
     StopAdversary,
+    /// In-order links keep their order, but are no longer connections: a lost message stays lost, a duplicate arrives,
+    /// and a cut blocks one direction.
+    DisableTcp,
+    /// New messages take a given time instead of a random one. This is no fault, because Δ still limits the delay.
+    FixDelay(FixedDelay),
+    /// The clients, the timers and the script wait, and so does each message until the user delivers it. Not in scripts.
+    Suspend,
+    /// A run that the user delivers by hand continues by itself. Not in scripts.
+    HandBack,
+}
+
+/// The delay of the messages on some links.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FixedDelay {
+    /// The sender, or `None` for all.
+    pub from: Option<NodeId>,
+    /// The receiver, or `None` for all.
+    pub to: Option<NodeId>,
+    /// The delay, µs. Zero makes it random again.
+    pub us: u64,
+}
+
+impl FixedDelay {
+    /// Returns whether this delay applies to a link. `None` stands for all nodes.
+    pub(crate) fn covers(self, from: Option<NodeId>, to: Option<NodeId>) -> bool {
+        (self.from.is_none() || self.from == from) && (self.to.is_none() || self.to == to)
+    }
 }
 
 /// How many messages are late, and how long they take.
@@ -258,6 +285,11 @@ impl Verb {
     /// Returns whether this action destabilises or stabilises the network.
     pub fn changes_stability(&self) -> bool {
         matches!(self, Verb::Destabilize(_) | Verb::Stabilize)
+    }
+
+    /// Returns whether this action only changes how the run is simulated, and so is no fault.
+    pub fn changes_simulation(&self) -> bool {
+        matches!(self, Verb::DisableTcp | Verb::FixDelay(_) | Verb::Suspend | Verb::HandBack)
     }
 
     /// Returns whether this action proposes a value.
@@ -300,7 +332,11 @@ impl Verb {
             | Verb::Duplicate { pattern, .. }
             | Verb::Delay { pattern, .. }
             | Verb::Deliver { pattern, .. } => *pattern = map_pattern(pattern)?,
-            Verb::Heal | Verb::Settle | Verb::Expect { .. } => {}
+            Verb::FixDelay(FixedDelay { from, to, .. }) => {
+                *from = from.map(&map).transpose()?;
+                *to = to.map(&map).transpose()?;
+            }
+            Verb::Heal | Verb::Settle | Verb::Expect { .. } | Verb::DisableTcp | Verb::Suspend | Verb::HandBack => {}
             Verb::Destabilize(_) | Verb::Stabilize | Verb::StartAdversary | Verb::StopAdversary => {}
         }
         Ok(verb)

@@ -13,7 +13,6 @@ pub mod bounds;
 mod clause;
 pub mod condition;
 pub mod condition_words;
-pub mod control;
 mod defaults;
 mod error;
 mod field_error;
@@ -41,7 +40,7 @@ pub use defaults::{default_clients, default_model, default_network, default_scen
 pub use error::{RecordingError, ScenarioError};
 pub use field_error::{FieldError, FieldProblem};
 pub use format::{
-    Clients, Count, Disk, FOLLOWER, LEADER, Lateness, Links, Model, Network, Pattern, Scenario, Scheduler,
+    Clients, Count, Disk, FOLLOWER, FixedDelay, LEADER, Lateness, Links, Model, Network, Pattern, Scenario, Scheduler,
     StateMachine, Step, Stop, Verb,
 };
 pub use json_mistakes::JsonError;

@@ -1,7 +1,6 @@
 //! A *recording* holds what is needed to replay a run: its scenario, the actions that the user took (*interventions*),
 //! and how far it was played. It stores no simulation state, because the replay is deterministic.
 
-use super::control::Control;
 use super::format::{Scenario, Verb};
 
 /// The version of the simulation's behaviour. It increases whenever the same recording would produce a different trace.
@@ -38,16 +37,10 @@ pub struct Intervention {
     pub action: Action,
 }
 
-impl Control {
-    /// Returns the control that an intervention stands for, if any.
-    pub fn of_action(action: &Action) -> Option<Control> {
-        if let Action::Step(verb) = action { Control::of(verb) } else { None }
-    }
-}
-
-impl From<Control> for Action {
-    fn from(control: Control) -> Action {
-        Action::Step(control.into())
+impl Action {
+    /// Returns whether the user delivers the messages by hand from this action on.
+    pub fn takes_over(&self) -> bool {
+        matches!(self, Action::TakeOver { .. } | Action::Step(Verb::Suspend))
     }
 }
 
@@ -62,7 +55,7 @@ impl Intervention {
     pub fn overrides(&self, step: &Verb) -> bool {
         let Action::Step(verb) = &self.action else { return false };
         (verb.changes_links() && step.changes_links())
-            || (verb.changes_stability() && (step.changes_stability() || Control::fixes_delay(step)))
+            || (verb.changes_stability() && (step.changes_stability() || matches!(step, Verb::FixDelay(_))))
             || (verb.changes_adversary() && step.changes_adversary())
     }
 }

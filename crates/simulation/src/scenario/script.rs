@@ -4,9 +4,9 @@
 //! fields.
 
 use super::condition;
-use super::control::{Control, FixedDelay};
 use super::error::ScenarioError;
 use super::fields::{FieldError, Object, array, list, pick, probability};
+use super::format::FixedDelay;
 use super::format::{Count, Lateness, Pattern, Step, Verb, bounds};
 use super::json::{Path, is_word, unsigned};
 use super::names::Names;
@@ -65,8 +65,8 @@ const VERBS: &[Syntax] = &[
     manual_verb("deliver", &["match", "count"]),
     verb("fire", &["node", "timer"]),
     manual_verb("settle", &[]),
-    verb(Control::DisableTcp.name(), &[]),
-    verb(FixedDelay::NAME, &["from", "to", "ms"]),
+    verb("disable-tcp", &[]),
+    verb("fix-delay", &["from", "to", "ms"]),
 ];
 
 /// The verb that only scripts have.
@@ -81,8 +81,8 @@ const ACTIONS: &[Syntax] = &[
     verb("duplicate-message", &["id"]),
     verb("drop-message", &["id"]),
     verb("take-over", &["seed"]),
-    verb(Control::Suspend.name(), &[]),
-    verb(Control::HandBack.name(), &[]),
+    verb("suspend", &[]),
+    verb("hand-back", &[]),
 ];
 
 /// Reads a script.
@@ -122,7 +122,7 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
         let expected = format_args!("an event from {earliest} to {} (they do not decrease)", bounds::EVENTS);
         earliest = object.required("event", expected, |json| unsigned(json, earliest, bounds::EVENTS))?;
         let action = Reader { object, path: &path, context: &context }.action(syntax)?;
-        context.manual |= matches!(action, Action::TakeOver { .. }) || action == Control::Suspend.into();
+        context.manual |= action.takes_over();
         interventions.push(Intervention { event: earliest, action });
     }
     Ok(interventions)
@@ -218,9 +218,6 @@ impl Reader<'_> {
             let path = self.object.path_of("do").to_string();
             return Err(ScenarioError::NeedsManualScheduler { path, verb: syntax.name });
         }
-        if let Some(control) = Control::WITHOUT_FIELDS.into_iter().find(|control| control.name() == syntax.name) {
-            return Ok(control.into());
-        }
         let node = || self.node("node");
         Ok(match syntax.name {
             "propose" => {
@@ -243,7 +240,10 @@ impl Reader<'_> {
             "duplicate" => Verb::Duplicate { pattern: self.pattern()?, count: self.count()? },
             "delay" => Verb::Delay { pattern: self.pattern()?, count: self.count()?, by_us: self.delay_us(1)? },
             "slow" => self.slow()?,
-            FixedDelay::NAME => Control::FixDelay(self.fixed_delay()?).into(),
+            "fix-delay" => Verb::FixDelay(self.fixed_delay()?),
+            "disable-tcp" => Verb::DisableTcp,
+            "suspend" => Verb::Suspend,
+            "hand-back" => Verb::HandBack,
             "skew" => self.skew()?,
             "destabilize" => Verb::Destabilize(self.lateness()?),
             "stabilize" => Verb::Stabilize,

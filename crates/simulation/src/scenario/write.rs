@@ -1,9 +1,9 @@
 //! Serialises scenarios and the user's recorded actions (*interventions*) as JSON that parses back to equal values.
 //! Most fields with default values are omitted, to keep files and shareable links short.
 
-use super::control::{Control, FixedDelay};
 use super::error::ScenarioError;
 use super::fields::{as_probability, keyword_for};
+use super::format::FixedDelay;
 use super::format::{
     Clients, Count, Disk, Links, Model, Network, Pattern, Scenario, Scheduler, Step, Stop, Verb, bounds,
 };
@@ -213,9 +213,6 @@ fn insert_action(fields: &mut Map<String, Value>, action: &Action, names: &Names
 
 /// Adds the `do` field and the arguments of a script action to `fields`.
 fn insert_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
-    if let Some(control) = Control::of(verb) {
-        return insert_action_json(fields, control.name(), control_fields(control));
-    }
     let (name, arguments) = match verb {
         Verb::Propose { node, value } => ("propose", vec![node_field(node), ("value", json!(value))]),
         Verb::ProposeOnce { node, value } => {
@@ -262,6 +259,10 @@ fn insert_verb(fields: &mut Map<String, Value>, verb: &Verb, names: &Names) {
         Verb::Stabilize => ("stabilize", Vec::new()),
         Verb::StartAdversary => ("start-adversary", Vec::new()),
         Verb::StopAdversary => ("stop-adversary", Vec::new()),
+        Verb::DisableTcp => ("disable-tcp", Vec::new()),
+        Verb::FixDelay(delay) => ("fix-delay", fixed_delay_fields(*delay)),
+        Verb::Suspend => ("suspend", Vec::new()),
+        Verb::HandBack => ("hand-back", Vec::new()),
         Verb::Settle => ("settle", Vec::new()),
         Verb::Expect { condition } => ("expect", vec![("that", condition.to_value())]),
     };
@@ -272,8 +273,7 @@ fn node_field(node: &NodeId) -> Field {
     ("node", node_name::write(node))
 }
 
-fn control_fields(control: Control) -> Vec<Field> {
-    let Control::FixDelay(FixedDelay { from, to, us }) = control else { return Vec::new() };
+fn fixed_delay_fields(FixedDelay { from, to, us }: FixedDelay) -> Vec<Field> {
     let ends = [("from", from), ("to", to)].into_iter();
     let named = ends.filter_map(|(name, node)| Some((name, node_name::write(&node?))));
     named.chain([("ms", json!(us / 1000))]).collect()

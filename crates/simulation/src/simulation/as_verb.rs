@@ -1,18 +1,15 @@
 //! Translates a user's interactive action into the equivalent script instruction, a [`Verb`].
 
 use super::world::World;
-use crate::scenario::control::Control;
 use crate::scenario::{Action, Count, Pattern, Verb};
 
 impl Action {
     /// Returns the script instruction that has the same effect in `world`, if there is one.
     pub fn as_verb(&self, world: &World) -> Option<Verb> {
-        if Control::of_action(self).is_some_and(|control| !control.is_scriptable()) {
-            return None;
-        }
         let pattern_for = |id| message_pattern(world, id);
         let count = Count::Number(1);
         match *self {
+            Action::Step(Verb::Suspend | Verb::HandBack) => None,
             Action::Step(ref verb) => Some(verb.clone()),
             Action::DeliverMessage { id } if world.network().manual() => {
                 Some(Verb::Deliver { pattern: pattern_for(id)?, count })

@@ -8,7 +8,7 @@
 
 use super::random::Random;
 use super::types::Stream;
-use crate::scenario::control::FixedDelay;
+use crate::scenario::FixedDelay;
 use crate::scenario::{Lateness, Links, Model, Network as NetworkConfig, Scheduler};
 use consensus_protocols::protocol::{MAX_NODES, NodeId, NodeSet};
 

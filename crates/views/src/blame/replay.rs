@@ -8,7 +8,6 @@ use super::Culprit;
 use consensus_engine::properties::Assumption::{self, *};
 use consensus_engine::protocol::SettingValue;
 use consensus_engine::protocol::liars::{LIARS, is_byzantine_setting};
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Disk, Model, Network, Recording, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -120,8 +119,6 @@ fn remove_faults(recording: &mut Recording, assumption: Assumption, tolerated_cr
     let mut crashes = 0;
     let has_timed_timers = recording.scenario.network.scheduler == Scheduler::Random;
     retain_actions(recording, |action| match action {
-        _ if Control::of_action(action).is_some_and(Control::is_scriptable) => true,
-        _ if Control::of_action(action).is_some() => !forbids_delays(assumption),
         Action::Step(Verb::Restart { disk_lost, .. }) => {
             if assumption == StableStorage {
                 *disk_lost = false;
@@ -136,6 +133,7 @@ fn remove_faults(recording: &mut Recording, assumption: Assumption, tolerated_cr
             !forbids_message_loss(assumption)
         }
         Action::Step(Verb::Delay { .. } | Verb::Slow { .. } | Verb::SlowLink { .. } | Verb::Destabilize(_))
+        | Action::Step(Verb::Suspend | Verb::HandBack)
         | Action::DelayMessage { .. }
         | Action::HoldMessage { .. }
         | Action::TakeOver { .. } => !forbids_delays(assumption),

@@ -8,8 +8,7 @@ use crate::protocols::facts::state_of;
 use crate::state::origin::is_authored;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::ben_or_log::BenOrLog;
-use consensus_engine::scenario::control::Control;
-use consensus_engine::scenario::control::FixedDelay;
+use consensus_engine::scenario::FixedDelay;
 use consensus_engine::scenario::{Links, Network, Recording, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -121,7 +120,7 @@ fn broadcast(scenario: &mut Scenario, at_us: u64, sender: NodeId, value: &str, d
 }
 
 fn fix_delay(scenario: &mut Scenario, at_us: u64, from: Option<NodeId>, to: Option<NodeId>, us: u64) {
-    insert_step(scenario, at_us, Control::FixDelay(FixedDelay { from, to, us }).into());
+    insert_step(scenario, at_us, Verb::FixDelay(FixedDelay { from, to, us }));
 }
 
 /// Returns the first time at which `holds` is true, µs, unless that is too late for a prelude.
@@ -140,7 +139,7 @@ fn end_of(scenario: &Scenario) -> Option<u64> {
     if is_authored(scenario) {
         return None;
     }
-    let fixed_delays = steps_with_times(&scenario.script).filter(|(_, step)| Control::fixes_delay(&step.verb));
+    let fixed_delays = steps_with_times(&scenario.script).filter(|(_, step)| matches!(step.verb, Verb::FixDelay(_)));
     fixed_delays.map(|(at_us, _)| at_us).last()
 }
 
@@ -151,7 +150,7 @@ pub(super) fn has_prelude(scenario: &Scenario) -> bool {
 /// Returns whether a step of the scenario's script, which is due at `at_us`, belongs to its prelude.
 pub(super) fn is_in_prelude(scenario: &Scenario, at_us: u64, verb: &Verb) -> bool {
     let proposes = matches!(verb, Verb::Propose { value, .. } if is_own_proposal(at_us, value));
-    let may_belong = at_us <= END_US && (Control::fixes_delay(verb) || proposes);
+    let may_belong = at_us <= END_US && (matches!(verb, Verb::FixDelay(_)) || proposes);
     may_belong && end_of(scenario).is_some_and(|end_us| at_us <= end_us)
 }
 

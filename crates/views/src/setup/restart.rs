@@ -6,7 +6,6 @@ use super::{OPENING_US, choices::BEFORE_FAULT_US, liars, prelude};
 use consensus_engine::protocol::liars::ByzantineConfig;
 use consensus_engine::protocol::{Problem, SettingValue};
 use consensus_engine::replay::{FaultReplay, FaultSchedule, Omission, is_repair};
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Model, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -35,7 +34,7 @@ fn is_setup(scenario: &Scenario, at_us: u64, verb: &Verb) -> bool {
 }
 
 fn is_fault(verb: &Verb) -> bool {
-    !verb.is_proposal() && !is_repair(verb) && Control::of(verb).is_none()
+    !verb.is_proposal() && !is_repair(verb) && !verb.changes_simulation()
 }
 
 /// Returns the scenario with its protocol, nodes, network and inputs, but without faults.

@@ -10,7 +10,6 @@ pub use message::message_choices;
 
 use crate::player::Player;
 use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Count, Pattern, Verb};
 use consensus_engine::simulation::World;
 use consensus_narration::details::Details;
@@ -121,7 +120,7 @@ fn without_tcp(player: &Player) -> Option<Vec<Action>> {
     if !world.network().in_order() {
         return Some(Vec::new());
     }
-    let disable = Action::from(Control::DisableTcp);
+    let disable = Action::Step(Verb::DisableTcp);
     (!is_authored(world.scenario()) && player.allows(&disable)).then(|| vec![disable])
 }
 

@@ -3,7 +3,6 @@
 
 use super::World;
 use crate::scenario::condition::NodeState;
-use crate::scenario::control::Control;
 use crate::scenario::{FOLLOWER, LEADER, Verb};
 use crate::simulation::fault_roles::{FaultRoles, named_nodes};
 use crate::simulation::role_binder::{Deviation, RoleBinder};
@@ -62,7 +61,7 @@ impl World {
 
     /// Returns whether a fault or a repair of some nodes is still to come.
     pub(crate) fn has_node_faults_ahead(&self) -> bool {
-        let names_node = |verb: &Verb| !named_nodes(verb).is_empty() && !Control::fixes_delay(verb);
+        let names_node = |verb: &Verb| !named_nodes(verb).is_empty() && !matches!(verb, Verb::FixDelay(_));
         self.byzantine_nodes() != self.byzantine_config().nodes
             || self.scenario.script[self.script.next..].iter().any(|step| names_node(&step.verb))
     }

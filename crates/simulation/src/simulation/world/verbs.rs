@@ -6,7 +6,6 @@
 
 use super::World;
 use crate::properties::Assumption;
-use crate::scenario::control::Control;
 use crate::scenario::{Action, Model, Pattern, Verb};
 use crate::simulation::clients::RetryPolicy;
 use crate::simulation::queue::Due;
@@ -42,7 +41,7 @@ impl World {
         }
         for step in &self.scenario.script[self.script.next..] {
             due = due.max(step.at_us.unwrap_or(0));
-            if !Control::fixes_delay(&step.verb) {
+            if !matches!(step.verb, Verb::FixDelay(_)) {
                 return Some(due);
             }
         }
@@ -176,11 +175,8 @@ impl World {
     fn perform(&mut self, verb: &Verb) -> Result<(), VerbError> {
         self.check_network_allows(verb)?;
         let verb = self.resolve_roles(verb)?;
-        if let Some(control) = Control::of(&verb) {
-            self.execute_control(control);
-            return Ok(());
-        }
-        if !verb.is_proposal() {
+        let changes_simulation = verb.changes_simulation();
+        if !verb.is_proposal() && !changes_simulation {
             self.disturbances.changed_at = self.now;
         }
         match verb {
@@ -243,18 +239,15 @@ impl World {
             Verb::Settle => self.script.settling = true,
             // `script_step` evaluates expectations.
             Verb::Expect { .. } => {}
+            Verb::DisableTcp => self.disable_tcp(),
+            Verb::FixDelay(delay) => self.network.fix_delay(delay),
+            Verb::Suspend => self.suspend(),
+            Verb::HandBack => self.hand_back(),
         }
-        self.update_lapse();
+        if !changes_simulation {
+            self.update_lapse();
+        }
         Ok(())
-    }
-
-    fn execute_control(&mut self, control: Control) {
-        match control {
-            Control::DisableTcp => self.disable_tcp(),
-            Control::Suspend => self.suspend(),
-            Control::HandBack => self.hand_back(),
-            Control::FixDelay(delay) => self.network.fix_delay(delay),
-        }
     }
 
     /// Rejects an instruction that needs another scheduler or network model.

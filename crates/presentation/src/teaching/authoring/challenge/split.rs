@@ -10,7 +10,6 @@
 use super::allowed::is_move;
 use super::{ChallengeError, words};
 use consensus_engine::learning::solution;
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -92,9 +91,8 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
     let mut setup_steps = interventions_as_steps(&mut world, run, setup_count)?;
     step_to(&mut world, takeover);
     // Students cannot switch off TCP, so their moves need links without it from the start.
-    let disable_tcp = Verb::from(Control::DisableTcp);
-    if run.interventions[setup_count..].iter().any(|later| later.action == Control::DisableTcp.into()) {
-        setup_steps.push(Step { at_us: Some(world.now()), verb: disable_tcp.clone(), optional: false });
+    if run.interventions[setup_count..].iter().any(|later| later.action == Action::Step(Verb::DisableTcp)) {
+        setup_steps.push(Step { at_us: Some(world.now()), verb: Verb::DisableTcp, optional: false });
     }
 
     // Build the scenario. Drop its title and description, which would reveal what students must bring about.
@@ -110,7 +108,7 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
 
     // Complete the solution with the lecturer's moves.
     steps.extend(interventions_as_steps(&mut world, run, usize::MAX)?);
-    steps.retain(|step| step.verb != disable_tcp);
+    steps.retain(|step| step.verb != Verb::DisableTcp);
     if let Some(step) = steps.iter().find(|step| !is_move(&step.verb)) {
         return Err(ChallengeError::UnavailableMove { verb: step.verb.clone() });
     }

@@ -7,7 +7,6 @@
 //! 1 µs lets the step open between them. Otherwise the step opens one event late, which `late_by` reports.
 
 use super::LessonStepError;
-use consensus_engine::scenario::control::Control;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, World};
@@ -34,8 +33,7 @@ impl Opening {
     pub fn of(session: &Session, shown_us: u64) -> Result<Opening, LessonStepError> {
         for intervention in session.interventions() {
             match intervention.action {
-                Action::TakeOver { .. } => return Err(LessonStepError::SchedulerChanged),
-                ref action if Control::of_action(action).is_some_and(|control| !control.is_scriptable()) => {
+                Action::TakeOver { .. } | Action::Step(Verb::Suspend | Verb::HandBack) => {
                     return Err(LessonStepError::SchedulerChanged);
                 }
                 Action::HoldMessage { .. } | Action::ReleaseMessage { .. } => return Err(LessonStepError::MessageHeld),
