@@ -67,5 +67,3 @@ pub mod comparison;
 pub mod evaluation;
 pub mod learning;
 pub mod session;
-
-mod released;

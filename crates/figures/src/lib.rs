@@ -17,5 +17,3 @@ pub mod figure;
 pub mod message_log;
 pub mod spacetime;
 pub mod thumbnail;
-
-mod released;

@@ -16,5 +16,3 @@ pub mod details;
 pub mod events;
 pub mod headline;
 pub mod moment;
-
-mod released;

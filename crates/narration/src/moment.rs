@@ -82,7 +82,7 @@ pub fn introduce_with(headline: &mut Headline, session: &Session, show_hint: boo
             headline.suggestion = None;
             headline.second = None;
         }
-    } else if !matches!(headline.account.title[..], [Claim::Log(LogClaim::Opening(_))]) {
+    } else if !matches!(headline.summary.title[..], [Claim::Log(LogClaim::Opening(_))]) {
         // Move the generated title down into the emphasised start of the text.
         let (emphasis, body) = std::mem::take(&mut headline.lead);
         headline.lead = (generated_title, format!("{emphasis} {body}").trim().to_owned());

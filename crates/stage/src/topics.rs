@@ -93,7 +93,7 @@ impl Topics {
 
     /// Returns the topics of the claims that a headline makes.
     pub fn of_headline(headline: &Headline) -> Topics {
-        headline.account.claims().flat_map(of_claim).copied().collect()
+        headline.summary.claims().flat_map(of_claim).copied().collect()
     }
 
     /// Returns the topics of a beat, apart from those that every beat has.

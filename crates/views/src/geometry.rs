@@ -1,7 +1,5 @@
 //! Points and rectangles, in CSS pixels.
 
-pub use crate::released::area::Area;
-
 /// A point. `y` grows downwards.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {

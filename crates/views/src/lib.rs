@@ -24,5 +24,3 @@ pub mod protocols;
 pub mod setup;
 pub mod state;
 pub mod text;
-
-mod released;

@@ -19,14 +19,14 @@ pub use saved::{
 };
 
 use super::exercises::{CATALOGUE, CatalogueEntry};
-use super::{learner, topics};
+use super::learner;
 use crate::browser::platform::{address, files, storage};
 use crate::route::{Destination, Route};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::practice::PracticeSet;
+use consensus_engine::learning::{self, DeckEntry, Slide};
 use consensus_engine::learning::{Challenge, Collection, DocumentError, Lesson};
-use consensus_engine::learning::{DeckEntry, DeckFile, Slide};
 use consensus_engine::scenario::json;
 use consensus_presentation::authoring::{Fields, Header};
 use consensus_presentation::collection::{Part, Shipped};
@@ -278,7 +278,7 @@ async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Resul
         language,
         shipped_ids,
         load_error: None,
-        lessons: parse_groups(&file, Part::Lesson, topics::read_lesson)?,
+        lessons: parse_groups(&file, Part::Lesson, Lesson::from_json)?,
         challenges: parse_groups(&file, Part::Challenge, Challenge::from_json)?,
         linked_challenges: Vec::new(),
         scenarios,
@@ -384,7 +384,7 @@ async fn read_as_single_deck(text: &str, address: &str) -> Result<Rc<Deck>, Load
 /// Reads the top-level scenarios of a collection as a deck, loading the files that they refer to. `source` is the
 /// collection's URL, or empty for a local file.
 pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>>, LoadError> {
-    let Some(DeckFile { title, entries }) = DeckFile::from_json(collection)? else { return Ok(None) };
+    let Some(learning::Deck { title, entries }) = learning::Deck::from_json(collection)? else { return Ok(None) };
     let folder = directory(source);
     let mut slides = Vec::new();
     for entry in entries {

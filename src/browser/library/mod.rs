@@ -7,4 +7,3 @@ pub mod exercises;
 pub mod learner;
 pub mod saved_code;
 pub mod state;
-pub mod topics;

@@ -6,7 +6,6 @@
 pub use consensus_presentation::learning::course::{Activity, LessonProgress};
 
 use crate::browser::library::drafts::Key;
-use crate::browser::library::topics;
 use crate::browser::platform::context::store;
 use crate::route::{Destination, Layout, Page, Route};
 use consensus_engine::learning::{Challenge, Lesson};
@@ -298,9 +297,7 @@ impl ScreenState {
     pub fn detail(&self, player: &Player, view: &View) -> Detail {
         match self.lesson() {
             _ if self.layout.is_detailed => Detail::ALL,
-            Some(LessonProgress { lesson, step, .. }) => {
-                subject::detail(lesson, topics::declared_by(lesson).as_ref(), *step, player, view)
-            }
+            Some(LessonProgress { lesson, step, .. }) => subject::detail(lesson, *step, player, view),
             None => player.detail(view, self.heading_of(player).unwrap_or(&self.task_text())),
         }
     }

@@ -9,10 +9,10 @@ use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MessageStatus, Trace};
 use consensus_engine::swarm;
+use consensus_figures::drawing::{Drawing, Form, Ink};
 use consensus_figures::spacetime::clock_words::reading;
 use consensus_figures::spacetime::clocks::{Causality, ClockKind, Clocks, Relation, counts};
 use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
-use consensus_figures::spacetime::shapes::{Drawing, Form, Ink};
 use std::collections::BTreeSet;
 
 /// Returns three random runs of each protocol, with extra duplicated messages and duplicates of duplicates.
@@ -127,14 +127,14 @@ fn the_bands_cover_the_past_and_the_future_and_each_label_is_at_its_event() {
     let mut seen = Vec::new();
     for chosen in &shown {
         let window = with_clocks(&session, ClockKind::Lamport, Some(*chosen));
-        let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
+        let drawing = SpacetimeDiagram::default().draw(&session, &window).0;
         let causality = Causality::of(trace, 5, *chosen).unwrap();
         for event in shown.iter().filter(|event| *event != chosen) {
             let node = trace.events[*event as usize].node;
             let x = ((u64::from(*event) + 1) * STEP - window.from) as f64 / window.width as f64 * window.size.0;
             let y = window.rows[node.index()];
             let band = drawing.shapes.iter().find_map(|shape| match shape.form {
-                Form::Box(area, _) if area.top == y - 6.0 && (area.left..area.right).contains(&x) => {
+                Form::Box(area, _) if area.y == y - 6.0 && (area.x..area.right()).contains(&x) => {
                     Some(if shape.style.fill == Some(Ink::Soft) { Relation::Past } else { Relation::Future })
                 }
                 _ => None,
@@ -156,9 +156,9 @@ fn the_clocks_follow_a_growing_run_a_branch_and_another_run() {
     let mut diagram = SpacetimeDiagram::default();
     let mut check = |session: &Session| {
         let window = with_clocks(session, ClockKind::Vector, Some(4));
-        let fresh = SpacetimeDiagram::default().lay_out(session, &window).0;
+        let fresh = SpacetimeDiagram::default().draw(session, &window).0;
         assert!(labels_of(&fresh).iter().any(|word| word.starts_with('[')));
-        assert!(diagram.lay_out(session, &window).0 == fresh, "{}", session.scenario().title);
+        assert!(diagram.draw(session, &window).0 == fresh, "{}", session.scenario().title);
     };
     let mut session = shipped("raft-split-brain", 0);
     check(&session);
@@ -183,7 +183,7 @@ fn of_25_nodes_only_the_chosen_event_has_a_vector() {
     let vectors = |drawing: Drawing| labels_of(&drawing).iter().filter(|word| word.starts_with('[')).count();
     for (selected, expected) in [(None, 0), (Some(10), 1)] {
         let window = with_clocks(&session, ClockKind::Vector, selected);
-        assert_eq!(vectors(SpacetimeDiagram::default().lay_out(&session, &window).0), expected);
+        assert_eq!(vectors(SpacetimeDiagram::default().draw(&session, &window).0), expected);
     }
     let text = reading(&session, 10).unwrap().replace('\u{a0}', " ");
     assert!(text.contains("Lamport clock 1, vector clock [n0: 0, ") && text.contains(" n10: 1, "), "{text}");
@@ -202,7 +202,7 @@ fn the_vector_clocks_of_a_broadcast_count_its_broadcasts() {
     let events = session.world().events();
     let mut window = window(&session, u64::from(events + 2) * STEP, true, 4000.0);
     (window.from, window.clocks) = (0, Some(ClockKind::Vector));
-    let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
+    let drawing = SpacetimeDiagram::default().draw(&session, &window).0;
     let vectors: BTreeSet<&str> = labels_of(&drawing).into_iter().filter(|word| word.starts_with('[')).collect();
     assert_eq!(Vec::from_iter(vectors), ["[0,0,0]", "[1,0,0]", "[1,1,0]"]);
     let last = *clocked_events(session.world().trace()).last().unwrap();

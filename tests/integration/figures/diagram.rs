@@ -8,12 +8,13 @@ use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
+use consensus_figures::drawing::{Drawing, Form, Ink, Style};
 use consensus_figures::spacetime::clocks::ClockKind;
 use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
-use consensus_figures::spacetime::shapes::{Area, Drawing, Form, Ink, Style};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
 use consensus_views::geometry::Point;
+use consensus_views::geometry::Rect;
 use consensus_views::setup;
 use test_support::cases::{Case, cases};
 use test_support::effort::TestEffort;
@@ -53,15 +54,15 @@ fn symbols_and_labels_do_not_overlap() {
                 _ => {}
             }
             window.clocks = [None, Some(ClockKind::Lamport), Some(ClockKind::Vector)][turn % 3];
-            let drawing = diagram.lay_out(&session, &window).0;
-            let canvas = Area { left: -0.1, top: 0.0, right: window.size.0 + 0.1, bottom: window.size.1 };
-            let mut occupied: Vec<(&str, Area)> = Vec::new();
+            let drawing = diagram.draw(&session, &window).0;
+            let canvas = Rect::from_edges(-0.1, 0.0, window.size.0 + 0.1, window.size.1);
+            let mut occupied: Vec<(&str, Rect)> = Vec::new();
             let written = drawing.texts().map(|text| (&*text.words, text.area));
             for (label, area) in drawing.marks.iter().map(|area| ("", *area)).chain(written) {
-                let inner = Area { top: area.top + 0.01, bottom: area.bottom - 0.01, ..area };
-                let covered = occupied.iter().find(|(_, other)| other.overlaps(&inner));
+                let inner = Rect { y: area.y + 0.01, height: area.height - 0.02, ..area };
+                let covered = occupied.iter().find(|(_, other)| other.meets(inner));
                 assert!(covered.is_none(), "seed {seed}: {label:?} at {area:?} covers {covered:?}");
-                assert!(label.is_empty() || canvas.contains(&area), "seed {seed}: {label} is cut off");
+                assert!(label.is_empty() || canvas.contains(area), "seed {seed}: {label} is cut off");
                 occupied.push((label, area));
             }
             (signs, texts) = (signs + drawing.marks.len(), texts + drawing.texts().count());
@@ -73,13 +74,13 @@ fn symbols_and_labels_do_not_overlap() {
 #[test]
 fn an_election_has_labels_beats_and_a_legend() {
     let session = shipped("raft-split-brain", 3400);
-    let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 300_000, false, 1000.0)).0;
+    let drawing = SpacetimeDiagram::default().draw(&session, &window(&session, 300_000, false, 1000.0)).0;
     let labels = labels_of(&drawing);
     for expected in ["RequestVote", "becomes leader", "n1 ", "message", "reply", "heartbeat", "timeout", "stopped"] {
         assert!(labels.iter().any(|word| word.starts_with(expected)), "{expected}: {labels:?}");
     }
     assert!(!labels.contains(&"crash"), "{labels:?}");
-    let zoomed_out = SpacetimeDiagram::default().lay_out(&session, &window(&session, 4_000_000, false, 1000.0)).0;
+    let zoomed_out = SpacetimeDiagram::default().draw(&session, &window(&session, 4_000_000, false, 1000.0)).0;
     assert!(labels_of(&zoomed_out).contains(&"n4 leads") && !labels_of(&zoomed_out).contains(&"message"));
 }
 
@@ -91,7 +92,7 @@ fn each_request_has_a_label_at_its_sender_or_a_bracket_below() {
         for (width, pixels) in [(600_000, 310.0), (600_000, 1100.0), (2_400_000, 310.0), (2_400_000, 1100.0)] {
             let window = window(&session, width, false, pixels);
             let (drawing, case) =
-                (SpacetimeDiagram::default().lay_out(&session, &window).0, format!("{name}, {width}, {pixels}"));
+                (SpacetimeDiagram::default().draw(&session, &window).0, format!("{name}, {width}, {pixels}"));
             let lines = drawing.shapes.iter().filter_map(|shape| match (&shape.form, shape.style.stroke) {
                 (Form::Line(from, to), Some(stroke)) if stroke.dashes.is_empty() && !shape.style.faint => {
                     Some((*from, *to))
@@ -110,7 +111,7 @@ fn each_request_has_a_label_at_its_sender_or_a_bracket_below() {
                     continue;
                 }
                 let labelled = drawing.texts().any(|text| {
-                    let Area { left, top, right, bottom } = text.area;
+                    let [left, top, right, bottom] = [text.area.x, text.area.y, text.area.right(), text.area.bottom()];
                     let near = left - 3.0 <= x && x <= right + 3.0 && top > y - 50.0 && bottom < y + 50.0;
                     near && text.words.split([' ', '(']).any(|word| word == kind)
                 });
@@ -127,7 +128,7 @@ fn each_request_has_a_label_at_its_sender_or_a_bracket_below() {
 fn a_quick_election_is_named_by_its_outcome() {
     for (name, ms) in [("raft-split-brain", 3480), ("vr-view-change", 2430)] {
         let session = shipped(name, ms);
-        let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 2_400_000, false, 310.0)).0;
+        let drawing = SpacetimeDiagram::default().draw(&session, &window(&session, 2_400_000, false, 310.0)).0;
         assert!(labels_of(&drawing).contains(&"n1 leads"), "{name}: {:?}", labels_of(&drawing));
     }
 }
@@ -139,7 +140,7 @@ fn the_pointer_finds_the_event_under_it() {
     let event = session.world().trace().events[number as usize];
     let x = ((u64::from(number) + 1) * STEP - window.from) as f64 / window.width as f64 * 1000.0;
     window.pointer = Some(Point { x: x + 3.0, y: window.rows[event.node.index()] });
-    assert_eq!(SpacetimeDiagram::default().lay_out(&session, &window).1, Some(number));
+    assert_eq!(SpacetimeDiagram::default().draw(&session, &window).1, Some(number));
 }
 
 /// Returns the opening run of a protocol whose leader has crashed, 90 ms after the next one is elected.
@@ -171,7 +172,7 @@ fn lines(drawing: &Drawing) -> impl Iterator<Item = (Point, Point, Style)> {
 fn repeated_messages_are_faint_and_colours_are_in_the_legend() {
     for id in ["zab", "vr"] {
         let session = after_an_election(id);
-        let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 600_000, false, 780.0)).0;
+        let drawing = SpacetimeDiagram::default().draw(&session, &window(&session, 600_000, false, 780.0)).0;
         let votes = lines(&drawing).filter(|(a, b, style)| a.y != b.y && style.stroke.unwrap().ink == Ink::Vote);
         let (faint, plain): (Vec<_>, Vec<_>) = votes.partition(|(.., style)| style.faint);
         assert!(faint.len() > plain.len() && !plain.is_empty(), "{id}: {} faint, {} plain", faint.len(), plain.len());
@@ -189,7 +190,7 @@ fn repeated_messages_are_faint_and_colours_are_in_the_legend() {
 #[test]
 fn a_vote_of_zab_names_its_candidate() {
     let session = after_an_election("zab");
-    let drawing = SpacetimeDiagram::default().lay_out(&session, &window(&session, 600_000, false, 6000.0)).0;
+    let drawing = SpacetimeDiagram::default().draw(&session, &window(&session, 600_000, false, 6000.0)).0;
     let winner = session.world().leaderships().iter().last().unwrap().node;
     assert!(
         labels_of(&drawing).iter().any(|word| word.contains(&format!("(for {winner})"))),
@@ -207,7 +208,7 @@ fn while_a_beat_is_narrated_its_messages_stand_out() {
     let mut narrated = unnarrated.clone();
     narrated.beat = Some(beat.clone());
     let [unnarrated, narrated] =
-        [unnarrated, narrated].map(|window| SpacetimeDiagram::default().lay_out(&session, &window).0);
+        [unnarrated, narrated].map(|window| SpacetimeDiagram::default().draw(&session, &window).0);
     let arrows = |drawing: &Drawing, min_width: f64| {
         let slanted =
             lines(drawing).filter(|(a, b, style)| b.x - a.x > 8.0 && (a.y - b.y).abs() > 20.0 && !style.faint);
@@ -222,7 +223,7 @@ fn while_a_beat_is_narrated_its_messages_stand_out() {
 fn a_crashed_node_stays_down_beyond_the_present() {
     let session = after_an_election("vr");
     let window = window(&session, 600_000, false, 880.0);
-    let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
+    let drawing = SpacetimeDiagram::default().draw(&session, &window).0;
     let y = window.rows[session.world().leaderships().get(0).unwrap().node.index()];
     let last: Vec<_> = lines(&drawing).filter(|(a, b, _)| a.y == y && b.y == y && a.x < b.x && b.x == 880.0).collect();
     assert!(matches!(last[..], [(.., style)] if !style.stroke.unwrap().dashes.is_empty()), "{last:?}");
@@ -234,28 +235,28 @@ fn labels_stay_near_their_events_and_clear_of_the_current_time_line() {
     for session in ["zab", "vr", "raft"].map(after_an_election) {
         for pixels in [324.0, 600.0, 780.0, 880.0, 1200.0] {
             let window = window(&session, 600_000, false, pixels);
-            let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
+            let drawing = SpacetimeDiagram::default().draw(&session, &window).0;
             let x = |at: u64| (at - window.from) as f64 * pixels / 600_000.0;
             let (top, end, _) = lines(&drawing)
                 .find(|(a, b, _)| a.x == b.x && (a.x - x(window.shown)).abs() < 0.01 && b.y - a.y > 300.0)
                 .unwrap();
-            let present = Area { left: top.x - 1.0, right: top.x + 1.0, top: top.y, bottom: end.y };
+            let present = Rect::from_edges(top.x - 1.0, top.y, top.x + 1.0, end.y);
             let band = window.rows.last().unwrap() + 26.0;
             let brackets: Vec<f64> =
                 lines(&drawing).filter(|(a, b, _)| a.y == band && b.y == band).map(|(a, b, _)| b.x - a.x).collect();
-            let names = drawing.texts().filter(|text| (band..band + 2.0).contains(&text.area.top));
+            let names = drawing.texts().filter(|text| (band..band + 2.0).contains(&text.area.y));
             for (text, bracket) in names.zip(brackets) {
                 let kinds = text.words.trim_end_matches(", …").split(", ").count();
                 assert!(
-                    kinds == 1 || text.area.right - text.area.left <= 2.0 * bracket + 20.0,
+                    kinds == 1 || text.area.right() - text.area.x <= 2.0 * bracket + 20.0,
                     "{text:?} over {bracket}"
                 );
             }
             for text in drawing.texts() {
-                assert!(!text.area.overlaps(&present), "{pixels}: {text:?}");
+                assert!(!text.area.meets(present), "{pixels}: {text:?}");
                 if text.words.starts_with("becomes") {
                     assert!(
-                        text.area.left > x(session.world().leaderships().iter().last().unwrap().from) - 5.0,
+                        text.area.x > x(session.world().leaderships().iter().last().unwrap().from) - 5.0,
                         "{text:?}"
                     );
                     elected += 1;
@@ -273,7 +274,7 @@ fn the_window_narrows_for_a_quick_election_and_keeps_its_outcome() {
         let mut diagram = SpacetimeDiagram::default();
         let width = diagram.fitting_width(&session, &window(&session, 600_000, false, 880.0));
         assert!(width < 600_000, "{id}");
-        let drawing = diagram.lay_out(&session, &window(&session, width, false, 880.0)).0;
+        let drawing = diagram.draw(&session, &window(&session, width, false, 880.0)).0;
         assert!(labels_of(&drawing).iter().any(|word| word.ends_with(" leads")), "{id}: {:?}", labels_of(&drawing));
     }
     let stable_run = shipped("raft-first-run", 3000);

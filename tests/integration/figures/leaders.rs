@@ -4,8 +4,8 @@ use super::diagram::window;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Verb;
 use consensus_engine::session::Session;
+use consensus_figures::drawing::{Drawing, Form, Stroke};
 use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram};
-use consensus_figures::spacetime::shapes::{Drawing, Form, Stroke};
 use consensus_views::setup;
 
 /// Returns the left and right ends of the horizontal lines at the height `y` whose stroke passes a test.
@@ -34,7 +34,7 @@ fn a_leaders_line_ends_at_its_crash() {
             for (rounds, steps, width) in [(true, false, 1), (false, false, 400_000), (false, true, 60 * STEP)] {
                 let mut window = window(&session, width, steps, 1400.0);
                 window.rounds = rounds;
-                let drawing = SpacetimeDiagram::default().lay_out(&session, &window).0;
+                let drawing = SpacetimeDiagram::default().draw(&session, &window).0;
                 let y = window.rows[leader.index()];
                 let leads = lines(&drawing, y, |stroke| stroke.width > 3.0);
                 let down = lines(&drawing, y, |stroke| !stroke.dashes.is_empty());

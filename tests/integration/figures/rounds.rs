@@ -10,7 +10,7 @@ use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
 use consensus_figures::figure::{Figure, Moment, Options, Request};
 use consensus_figures::spacetime::diagram::SpacetimeDiagram;
-use consensus_figures::spacetime::shapes::Area;
+use consensus_views::geometry::Rect;
 use test_support::cases::{Case, cases};
 use test_support::effort::TestEffort;
 
@@ -74,7 +74,7 @@ fn the_diagram_ends_with_the_present_and_goes_back_round_by_round() {
     let shown = |session: &Session, back: usize| {
         let mut window = window(session, 1, false, 400.0);
         (window.rounds, window.back) = (true, back);
-        labels_of(&SpacetimeDiagram::default().lay_out(session, &window).0).join("|")
+        labels_of(&SpacetimeDiagram::default().draw(session, &window).0).join("|")
     };
     assert!(shown(&session, 0).contains("commits x = 5") && !shown(&session, 0).contains("PRE-PREPARE"));
     assert!(shown(&session, 99).starts_with("request|") && !shown(&session, 99).contains("commits"));
@@ -94,11 +94,11 @@ fn no_text_in_the_diagram_covers_another_one() {
             session.seek(random.within(1, 1200) as u32);
             let mut window = window(&session, 1, false, random.within(300, 1500) as f64);
             (window.rounds, window.back, window.perspective) = (true, turn % 3, (turn == 5).then_some(NodeId(0)));
-            let mut occupied: Vec<(&str, Area)> = Vec::new();
-            let drawing = diagram.lay_out(&session, &window).0;
+            let mut occupied: Vec<(&str, Rect)> = Vec::new();
+            let drawing = diagram.draw(&session, &window).0;
             for text in drawing.texts() {
-                let inner = Area { top: text.area.top + 0.01, bottom: text.area.bottom - 0.01, ..text.area };
-                let covered = occupied.iter().find(|(_, other)| other.overlaps(&inner));
+                let inner = Rect { y: text.area.y + 0.01, height: text.area.height - 0.02, ..text.area };
+                let covered = occupied.iter().find(|(_, other)| other.meets(inner));
                 assert!(covered.is_none(), "seed {seed}: {text:?} covers {covered:?}");
                 occupied.push((&text.words, text.area));
             }

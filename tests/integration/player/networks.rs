@@ -383,7 +383,7 @@ fn a_comparison_opens_on_a_fault_and_each_choice_has_its_effect() {
         let title = |choice: FaultChoice| {
             let mut comparing = Comparing::new(choice.applied_to(fault_free.clone()).unwrap(), kind).unwrap();
             while comparing.comparison.bars.iter().any(|bar| bar.still.is_empty()) && comparing.advance(10_000) {}
-            format!("{}: {}", choice.id(), compare::words::headline(&comparing.comparison, kind).0)
+            format!("{}: {}", choice.id(), compare::words::headline(&comparing.comparison, &[], kind, false).0)
         };
         FaultChoice::offered(&fault_free, kind).into_iter().map(title).collect::<Vec<_>>()
     };

@@ -521,7 +521,7 @@ fn compare_names_every_row_that_is_stalled_at_the_end() {
     let mut comparison = compare(Recording::new(setup::opening())).comparison;
     let span = comparison.span;
     comparison.bars[1].gaps = vec![(span - 400_000, span)];
-    assert_eq!(words::headline(&comparison, Kind::Protocols).0, "One of six stalls for a while.");
+    assert_eq!(words::headline(&comparison, &[], Kind::Protocols, false).0, "One of six stalls for a while.");
     comparison.bars[2].gaps = vec![(span - 2_000_000, span)];
-    assert_eq!(words::headline(&comparison, Kind::Protocols).0, "Still stalled at the end: Raft and Zab.");
+    assert_eq!(words::headline(&comparison, &[], Kind::Protocols, false).0, "Still stalled at the end: Raft and Zab.");
 }

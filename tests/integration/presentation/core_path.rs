@@ -8,7 +8,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_player::glossary;
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
-use consensus_presentation::learning::subject::{self, DeclaredTopics};
+use consensus_presentation::learning::subject;
 use consensus_stage::detail::Topic;
 use consensus_stage::evidence::Evidence;
 use consensus_stage::layout::{Content, Layout, Room, layout};
@@ -50,10 +50,6 @@ fn core_path() -> Vec<Rc<Lesson>> {
 fn file_of(lesson: &Lesson) -> Value {
     let path = format!("{}/../../www/lessons/{}.json", env!("CARGO_MANIFEST_DIR"), lesson.id);
     serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap()
-}
-
-fn declared_topics(lesson: &Lesson) -> Option<DeclaredTopics> {
-    DeclaredTopics::of(&file_of(lesson))
 }
 
 /// Returns the explanation that follows a learner's answer or work.
@@ -98,7 +94,7 @@ fn labels(Layout { board, flow, .. }: &Layout) -> Vec<String> {
 /// Returns the terms, kinds of message and signs on a laptop's stage that do not occur in `read`.
 fn untaught(lesson: &Lesson, step: usize, player: &mut Player, read: &str, terms: &[&glossary::Entry]) -> Vec<String> {
     let view = player.view();
-    let detail = subject::detail(lesson, declared_topics(lesson).as_ref(), step, player, &view);
+    let detail = subject::detail(lesson, step, player, &view);
     let overview = player.overview();
     let (scene, frame) = player.narrated_scene();
     let world = scene.session.world();
@@ -240,8 +236,7 @@ fn the_right_choices_are_those_that_the_explanations_give() {
 #[test]
 fn a_translated_lesson_shows_the_same_details() {
     for lesson in lessons() {
-        let declared = declared_topics(&lesson);
-        assert!(declared.is_some(), "{} declares no topics", lesson.id);
+        assert!(lesson.steps.iter().any(|step| step.topics.is_some()), "{} declares no topics", lesson.id);
         let mut translated = (*lesson).clone();
         translated.steps.iter_mut().for_each(|step| step.text = "Die Terminierung, der Leasingvertrag.".to_owned());
         for index in 0..lesson.steps.len() {
@@ -249,7 +244,7 @@ fn a_translated_lesson_shows_the_same_details() {
             let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
             let mut player = Player::new(session, options, || 0.0);
             let view = player.view();
-            let detail = |lesson: &Lesson| subject::detail(lesson, declared.as_ref(), index, &player, &view);
+            let detail = |lesson: &Lesson| subject::detail(lesson, index, &player, &view);
             assert_eq!(detail(&translated), detail(&lesson));
         }
     }
@@ -261,13 +256,13 @@ fn a_step_can_declare_every_topic_and_no_other() {
     let with = |topics: Value| {
         let mut file = file_of(lesson);
         file["steps"][0]["topics"] = topics;
-        Lesson::from_json(&file.to_string()).map(|_| DeclaredTopics::of(&file).unwrap())
+        Lesson::from_json(&file.to_string())
     };
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
     let mut player = Player::new(lesson.open(0).unwrap().unwrap(), options, || 0.0);
     let view = player.view();
     let shown = |topics: Value| {
-        let detail = subject::detail(lesson, Some(&with(topics).unwrap()), 0, &player, &view);
+        let detail = subject::detail(&with(topics).unwrap(), 0, &player, &view);
         Topics::from_iter(NAMES.into_iter().map(|(_, topic)| topic).filter(|topic| detail.shows(*topic)))
     };
     assert_eq!(shown(json!(NAMES.map(|(name, _)| name))), NAMES.into_iter().map(|(_, topic)| topic).collect());

@@ -2,7 +2,7 @@
 
 use consensus_engine::learning::Collection;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::{DeckEntry, DeckFile, PlainSlide, Slide};
+use consensus_engine::learning::{Deck, DeckEntry, PlainSlide, Slide};
 use consensus_engine::scenario::link;
 use consensus_engine::session::Session;
 use consensus_figures::figure::Request;
@@ -37,7 +37,7 @@ fn slides(deck: &Value) -> Vec<Slide> {
         DeckEntry::Plain(_) => None,
         DeckEntry::File(name) => panic!("a browser cannot read {name} beside a copy of the plan"),
     };
-    DeckFile::from_json(&deck.to_string()).unwrap().unwrap().entries.into_iter().filter_map(slide).collect()
+    Deck::from_json(&deck.to_string()).unwrap().unwrap().entries.into_iter().filter_map(slide).collect()
 }
 
 pub fn all_slides() -> Vec<Slide> {

@@ -14,7 +14,6 @@ use consensus_narration::headline::summary::Summary;
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::player::take_over;
 use consensus_player::view::{View, ViewCache, ViewOptions};
-use consensus_views::perspective::Perspective;
 use consensus_views::setup;
 
 /// What the page shows at one moment, and the run behind it.
@@ -29,11 +28,8 @@ pub struct Moment<'a> {
 
 impl Moment<'_> {
     /// Returns the claims of the view's headline.
-    pub fn summary(&self) -> Summary {
-        let (View { headline, cluster, logs, picture, broken, .. }, mut known) = (self.view, Default::default());
-        let perspective = Perspective::of(self.session, cluster.perspective, &mut known);
-        let diagnosis = headline.stalled.and_then(|_| self.session.diagnosis());
-        Summary::of(self.session, &perspective, cluster, logs, picture, diagnosis.as_ref(), broken.as_deref())
+    pub fn summary(&self) -> &Summary {
+        &self.view.headline.summary
     }
 
     /// Returns whether a broken variant or a Byzantine node has violated a property. The checks of pictures assume that

@@ -16,7 +16,7 @@ use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::grade::{grade, grade_claim};
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Document, Lesson};
-use consensus_engine::learning::{DeckEntry, DeckFile, Slide};
+use consensus_engine::learning::{Deck, DeckEntry, Slide};
 use consensus_engine::scenario::{bounds, json, link};
 use consensus_engine::session::Session;
 use consensus_presentation::collection::{Find, Name, Part};
@@ -100,7 +100,7 @@ fn check_item(part: Part, item: &Value, find: Find<'_>) -> Result<()> {
 }
 
 fn check_slides(collection: &Value, find: Find<'_>) -> Result<()> {
-    let entries = DeckFile::from_json(&collection.to_string())?.into_iter().flat_map(|deck| deck.entries);
+    let entries = Deck::from_json(&collection.to_string())?.into_iter().flat_map(|deck| deck.entries);
     for (index, entry) in entries.enumerate() {
         check_slide(entry, find).prefix_error(format_args!("scenarios[{index}]"))?;
     }

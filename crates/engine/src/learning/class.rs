@@ -72,22 +72,6 @@ pub fn claims(link: &str) -> bool {
     }
 }
 
-/// The name and the first link of a [`Row`].
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Submission {
-    /// The text next to the link, usually a name. Defaults to the line number.
-    pub name: String,
-    /// The link, or [`CLAIM`]. It can be empty.
-    pub link: String,
-}
-
-/// Returns the submissions of a table, and whether it has a heading. A table that [`Table::read`] rejects has none.
-pub fn read(text: &str) -> (Vec<Submission>, bool) {
-    let Ok(table) = Table::parse(text) else { return (Vec::new(), false) };
-    let submission = |row: &Row| Submission { name: row.name.clone(), link: row.first_answer() };
-    (table.rows.iter().map(submission).collect(), table.has_heading_row())
-}
-
 /// Marks the rows one by one. All claims have the same grade, so the checker searches at most once.
 pub fn mark_all(challenge: &Challenge, rows: &[Row], threads: usize) -> impl Iterator<Item = Mark> {
     let mut claim_grade = None;

@@ -1,9 +1,7 @@
 //! Reads a collection: a JSON file in which a lecturer lists course material.
 //!
-//! Three types each read a part of the same file: [`Collection`] the lessons and challenges, [`Deck`] the slides, and
-//! [`Supplements`] the rest.
+//! [`Collection`] holds its lessons and challenges, and [`Deck`] its slides.
 
-use super::deck::file::DeckFile;
 use super::error::DocumentError;
 use super::language::is_language_tag;
 use super::practice::PracticeSet;
@@ -62,18 +60,6 @@ pub enum Item<T> {
     Own(Box<T>),
 }
 
-/// The practice sets, exercises and further decks of a collection.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Supplements {
-    /// The sets of practice questions.
-    pub practice: Vec<Item<PracticeSet>>,
-    /// The programming exercises. Only the workbench can read all of their fields.
-    pub exercises: Vec<Item<Value>>,
-    /// The decks that have a title of their own, and at least one run.
-    pub decks: Vec<Item<Deck>>,
-}
-
 impl Collection {
     /// Reads a collection. The error is one sentence that begins with the field's path.
     pub fn from_json(text: &str) -> Result<Collection, DocumentError> {
@@ -82,8 +68,8 @@ impl Collection {
         object.check("a collection", FIELDS)?;
         object.optional("language", "a language tag such as \"de\" or \"pt-BR\"", parse_language_tag)?;
         // Validate the parts that this type does not keep.
-        DeckFile::read(&object)?;
-        Supplements::read(&object)?;
+        Deck::read(&object)?;
+        check_supplements(&object)?;
         if CONTENT_FIELDS.iter().all(|field| object.get(field).is_none()) {
             return Err(object.missing("groups", format_args!("one of {}", list(CONTENT_FIELDS))).into());
         }
@@ -95,20 +81,12 @@ impl Collection {
     }
 }
 
-impl Supplements {
-    /// Reads these parts of a collection, and ignores the others. The error is one sentence that begins with the
-    /// field's path.
-    pub fn from_json(text: &str) -> Result<Supplements, DocumentError> {
-        Supplements::read(&open_versioned(&parse_json(text)?, &Path::Root("the collection"))?)
-    }
-
-    fn read(collection: &Object<'_>) -> Result<Supplements, DocumentError> {
-        let practice = read_optional_array(collection, "practice", "an array", item_reader(PracticeSet::read))?;
-        let exercises = read_optional_array(collection, "exercises", "an array", item_reader(read_exercise))?;
-        let mut decks = read_optional_array(collection, "decks", "an array", item_reader(read_inline_deck))?;
-        decks.retain(|deck| !matches!(deck, Item::Own(deck) if deck.slides.is_empty()));
-        Ok(Supplements { practice, exercises, decks })
-    }
+/// Validates the practice sets, exercises and decks of a collection.
+fn check_supplements(collection: &Object<'_>) -> Result<(), DocumentError> {
+    read_optional_array(collection, "practice", "an array", item_reader(PracticeSet::read))?;
+    read_optional_array(collection, "exercises", "an array", item_reader(check_exercise))?;
+    read_optional_array(collection, "decks", "an array", item_reader(read_inline_deck))?;
+    Ok(())
 }
 
 /// Reads a language tag of BCP 47: two or three letters, and perhaps further parts after hyphens.
@@ -116,22 +94,21 @@ fn parse_language_tag(json: &Value) -> Option<&str> {
     json.as_str().filter(|tag| is_language_tag(tag))
 }
 
-/// Validates only the fields needed to list a programming exercise, and returns its JSON unchanged.
-fn read_exercise(json: &Value) -> Result<Value, DocumentError> {
+/// Validates only the fields needed to list a programming exercise.
+fn check_exercise(json: &Value) -> Result<(), DocumentError> {
     let root = Path::Root("the exercise");
     let object = Object::raw(json, &root)?;
     object.required("id", EXPECTED_ID, parse_id)?;
     read_text(&object, "title", bounds::TITLE_CHARS)?;
     object.required("starter", "the code to begin with", Some)?;
-    Ok(json.clone())
+    Ok(())
 }
 
 fn read_inline_deck(json: &Value) -> Result<Deck, DocumentError> {
     let root = Path::Root("the deck");
     Object::open(json, &root, "a deck", &["$schema", "version", "title", deck::SLIDES_FIELD])?;
     let object = open_versioned(json, &root)?;
-    let deck = DeckFile::read(&object)?.map(Deck::from);
-    deck.ok_or_else(|| object.missing(deck::SLIDES_FIELD, "an array of scenarios").into())
+    Deck::read(&object)?.ok_or_else(|| object.missing(deck::SLIDES_FIELD, "an array of scenarios").into())
 }
 
 /// Returns a parser for an item, which is either an ID or an inline object that `read` parses.

@@ -1,38 +1,24 @@
 //! Slide decks for lectures. Each slide shows a simulated run. A deck is defined in a collection, the JSON file that
 //! lists a course's material.
 
-pub(super) mod file;
+mod file;
 mod narration;
-pub(super) mod plain;
+mod plain;
 
+pub use file::{Deck, DeckEntry, Slide};
 pub use narration::{Narration, Stop};
+pub use plain::{Definition, PlainSlide};
 
 use super::error::DocumentError;
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
+use consensus_simulation::scenario::fields::Object;
+use consensus_simulation::scenario::json::{self, Path};
 use consensus_simulation::scenario::{Scenario, link};
 
 /// The field of a collection that lists the slides.
 pub(super) const SLIDES_FIELD: &str = "scenarios";
 /// The largest number of slides.
 pub const MOST_SLIDES: usize = 200;
-
-/// The slides that a collection lists.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Deck {
-    /// The title of the collection.
-    pub title: String,
-    /// The slides, of which there is at least one. Text-only slides are omitted, because they have no run.
-    pub slides: Vec<Slide>,
-}
-
-/// An entry of a deck.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Slide {
-    /// A run that is defined inline in the collection, or built into the playground.
-    Run(Run),
-    /// The path of a file with a run, relative to the collection.
-    File(String),
-}
 
 /// What a slide shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,6 +33,15 @@ impl Run {
     /// Parses the content of a file that holds either a scenario or a share link.
     pub fn from_file(text: &str) -> Result<Run, DocumentError> {
         if link::in_file(text) { Run::from_link(text) } else { Ok(Run::from_scenario(Scenario::try_from_json(text)?)) }
+    }
+
+    /// Returns the narration that a stored link carries as `&narration=`, in base64url-encoded JSON.
+    pub fn narration(&self) -> Option<Narration> {
+        let Run::Link(link) = self else { return None };
+        let (_, encoded) = link.rsplit_once("&narration=")?;
+        let bytes = BASE64_URL_SAFE_NO_PAD.decode(encoded.trim_end()).ok()?;
+        let json = json::parse(&bytes).ok()?;
+        Narration::read(&Object::raw(&json, &Path::Root("the slide")).ok()?).ok()
     }
 
     fn from_link(text: &str) -> Result<Run, DocumentError> {

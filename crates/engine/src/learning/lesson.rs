@@ -68,6 +68,8 @@ pub struct LessonStep {
     pub help: Help,
     /// The practice questions that it offers beside its challenges.
     pub practice: Vec<Practice>,
+    /// The names of the topics that the picture shows, if the step declares any.
+    pub topics: Option<Vec<&'static str>>,
 }
 
 /// Practice questions that a lesson offers.

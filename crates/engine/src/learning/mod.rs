@@ -38,9 +38,7 @@ mod twin;
 
 pub use challenge::Challenge;
 pub use collection::Collection;
-pub use deck::Deck;
-pub use deck::file::{DeckEntry, DeckFile, Slide};
-pub use deck::plain::{Definition, PlainSlide};
+pub use deck::{Deck, DeckEntry, Definition, PlainSlide, Slide};
 pub use document::Document;
 pub use error::{ClaimError, DocumentError, DocumentProblem, LessonError, LessonProblem, SolutionError};
 pub use grade::{Grade, Reason, grade};

@@ -66,10 +66,15 @@ pub struct Drawing {
     /// The shapes, from back to front.
     pub shapes: Vec<Shape>,
     /// The bounding boxes of the event markers in a space–time diagram, including the crosses of lost messages.
-    pub(crate) marks: Vec<Rect>,
+    pub marks: Vec<Rect>,
 }
 
 impl Drawing {
+    /// Returns the texts outside groups.
+    pub fn texts(&self) -> impl Iterator<Item = &Text> {
+        self.shapes.iter().filter_map(|shape| if let Form::Text(text) = &shape.form { Some(text) } else { None })
+    }
+
     pub fn add(&mut self, form: Form, style: Style) {
         self.shapes.push(Shape { form, style, whole_pixels: false });
     }

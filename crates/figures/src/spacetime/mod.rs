@@ -30,8 +30,6 @@ pub(crate) mod story;
 pub(crate) mod transcript;
 pub mod words;
 
-pub use crate::released::shapes;
-
 use crate::spacetime::rounds::{Round, Rounds};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;

@@ -8,7 +8,7 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{NoHonestQuorum, TooManyLiars, World};
 use consensus_engine::sorting::CompactSort;
 use consensus_views::claims::verdict::breach;
-use consensus_views::claims::{LiarClaim, Statement, Verdict};
+use consensus_views::claims::{Claim, LiarClaim, Verdict};
 use consensus_views::network;
 use consensus_views::state::names::name_commands;
 use consensus_views::state::safety;
@@ -129,7 +129,7 @@ fn insert_by_event(broken: &mut Vec<BrokenAssumption>, assumption: BrokenAssumpt
 
 /// Explains why the run is outside the protocol's model, or returns `None` if it is not.
 fn outside_model_notice(world: &World) -> Option<String> {
-    let statement: Statement = match violation::outside_model(world) {
+    let statement: Claim = match violation::outside_model(world) {
         Some(assumption) => Verdict::OutsideModel(assumption).into(),
         None => LiarClaim::OutsideModel(world.too_many_liars()?.breach).into(),
     };

@@ -9,7 +9,7 @@ use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
-use consensus_views::claims::{BroadcastClaim, OrderClaim, Statement};
+use consensus_views::claims::{BroadcastClaim, Claim, OrderClaim};
 use consensus_views::interventions;
 use consensus_views::protocols::broadcast::counterexample::{Counterexample, Order};
 use consensus_views::protocols::broadcast::orders::Orders;
@@ -63,7 +63,7 @@ pub(super) fn summary(situation: Situation<'_>, orders: &Orders) -> Summary {
 }
 
 /// Returns a title that says how many messages have been delivered, and whether all nodes agree on their order.
-pub(super) fn title(situation: Situation<'_>, orders: &Orders) -> Statement {
+pub(super) fn title(situation: Situation<'_>, orders: &Orders) -> Claim {
     match (orders.total, orders.inversion.is_none()) {
         (0 | 1, _) => BroadcastClaim::Opening(situation.cluster.nodes.len()).into(),
         (messages, true) if !deliveries_are_prefixes(situation.world) => OrderClaim::Skipped(messages).into(),
@@ -91,9 +91,9 @@ fn order_summary(situation: Situation<'_>, orders: &Orders) -> Summary {
     let counterexample = Counterexample::of(world);
     // A lost disk can break the promised order.
     let keeps_promise = world.monitor().violated().is_none() && !world.ledger().is_broken(Assumption::StableStorage);
-    let title: Statement =
+    let title: Claim =
         if keeps_promise && orders.total > 1 { OrderClaim::Holds(promised).into() } else { title(situation, orders) };
-    let ordering_rule: Option<Statement> = match world.needed_node() {
+    let ordering_rule: Option<Claim> = match world.needed_node() {
         Some(sequencer) => Some(BroadcastClaim::SequencerRule(sequencer).into()),
         None if promised == Some(Order::Total) || counterexample.is_some() => None,
         None => Some(OrderClaim::Definition(promised).into()),

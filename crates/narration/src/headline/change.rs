@@ -6,7 +6,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Action, Intervention, Verb};
 use consensus_engine::simulation::{Event, EventKind, World};
 use consensus_views::claims::change::{ChangeClaim, MessageFault};
-use consensus_views::claims::{LogClaim, NetworkClaim, Statement};
+use consensus_views::claims::{Claim, LogClaim, NetworkClaim};
 use consensus_views::setup::by_hand::is_told_by_hand;
 use consensus_views::state::run;
 
@@ -26,13 +26,13 @@ pub(super) fn notice(situation: Situation<'_>, mut summary: Summary) -> Summary 
     } else if world.network().manual() {
         Vec::new()
     } else {
-        let blames_delays = |claim: &Statement| matches!(claim, Statement::Network(NetworkClaim::TakenForDead { .. }));
+        let blames_delays = |claim: &Claim| matches!(claim, Claim::Network(NetworkClaim::TakenForDead { .. }));
         let suspicion = if summary.claims().any(blames_delays) { None } else { wrong_suspicion(situation) };
         suspicion.into_iter().chain(last_change(world)).collect()
     };
     if !claims.is_empty() {
         // The commit rule begins with "It", which would no longer refer to the leader.
-        summary.body.retain(|claim| !matches!(claim, Statement::Log(LogClaim::CommitRule(_))));
+        summary.body.retain(|claim| !matches!(claim, Claim::Log(LogClaim::CommitRule(_))));
     }
     claims.into_iter().rev().fold(summary, |summary, claim| summary.with_emphasis(Some(claim)))
 }
@@ -43,8 +43,8 @@ fn is_proposal(action: &Action) -> bool {
 
 /// Replaces the title "Try to break it" by the leader or, without one, by the length of the log.
 fn retire_opening(world: &World, summary: &mut Summary) {
-    if let [title @ Statement::Log(LogClaim::Opening(_))] = &mut summary.title[..] {
-        let leader = summary.stress.take_if(|claim| matches!(claim, Statement::Log(LogClaim::Leads(_))));
+    if let [title @ Claim::Log(LogClaim::Opening(_))] = &mut summary.title[..] {
+        let leader = summary.stress.take_if(|claim| matches!(claim, Claim::Log(LogClaim::Leads(_))));
         *title = leader.unwrap_or_else(|| LogClaim::Committed(world.max_delivered_index()).into());
     }
 }

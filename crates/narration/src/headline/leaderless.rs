@@ -8,15 +8,15 @@ use super::{network, next_fault, words};
 use consensus_engine::properties::Assumption;
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::World;
-use consensus_views::claims::{LogClaim, OrderClaim, Statement};
+use consensus_views::claims::{Claim, LogClaim, OrderClaim};
 use consensus_views::state::origin::is_correct_built_in;
 use consensus_views::state::safety::rests_on_bounds;
 
 /// Summarises the run. The title names a network problem or a fault if there is one, and otherwise the log's progress.
 pub(super) fn summary(situation: Situation<'_>) -> Summary {
     let Situation { world, cluster } = situation;
-    let mut fault_claims = situation.cut().into_iter().chain(situation.unavailable_nodes()).map(Statement::from);
-    let title: Statement = if let Some(disruption) = network::disruption(world) {
+    let mut fault_claims = situation.cut().into_iter().chain(situation.unavailable_nodes()).map(Claim::from);
+    let title: Claim = if let Some(disruption) = network::disruption(world) {
         disruption.into()
     } else if let Some(fault) = fault_claims.next() {
         fault

@@ -13,7 +13,7 @@ use super::summary::{Situation, Summary};
 use consensus_engine::properties::Assumption;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::{Event, EventKind, LeadershipInterval, World};
-use consensus_views::claims::{LogClaim, NetworkClaim, NodeClaim, Statement};
+use consensus_views::claims::{Claim, LogClaim, NetworkClaim, NodeClaim};
 use consensus_views::protocols::logs::{EntryStyle, Logs};
 use consensus_views::state::cluster::{Node, Status};
 use consensus_views::state::entry_status::is_chosen;
@@ -117,7 +117,7 @@ fn without_leader(situation: Situation<'_>, faults: &Faults) -> Summary {
             .with_body(recovering(situation));
     }
     let last_leader_status = last_leader.map(|node| match cluster.nodes[node.index()].status {
-        Status::Crashed => Statement::from(NodeClaim::Crashed(NodeSet::of(node))),
+        Status::Crashed => Claim::from(NodeClaim::Crashed(NodeSet::of(node))),
         Status::Paused => NodeClaim::Paused(NodeSet::of(node)).into(),
         _ => LogClaim::NoLongerLeads(node).into(),
     });
@@ -128,7 +128,7 @@ fn without_leader(situation: Situation<'_>, faults: &Faults) -> Summary {
 }
 
 /// Explains why an election is taking place. The network's timing comes first, since it is the root cause.
-fn election_reason(situation: Situation<'_>, faults: &Faults, last_leader: Option<NodeId>) -> Option<Statement> {
+fn election_reason(situation: Situation<'_>, faults: &Faults, last_leader: Option<NodeId>) -> Option<Claim> {
     let leader_crashed = last_leader.is_some_and(|node| situation.cluster.crashed().contains(node));
     match network::model(situation.world) {
         // With bounded delays, a timeout reliably detects a crash.
@@ -140,7 +140,7 @@ fn election_reason(situation: Situation<'_>, faults: &Faults, last_leader: Optio
     if let Some(late_messages) = elections::explain(situation, faults, None).into_iter().next() {
         return Some(late_messages);
     }
-    stepped_down(situation).map(Statement::from)
+    stepped_down(situation).map(Claim::from)
 }
 
 /// Returns the leadership that ended last. It need not be the newest, since a deposed leader can outlast its
@@ -289,8 +289,8 @@ fn add_quorum_status(situation: Situation<'_>, summary: Summary, leader: NodeId)
     if unavailable.is_empty() {
         return summary.with_body([LogClaim::CommitRule(situation.quorum())]);
     }
-    let not_in_title: Vec<Statement> =
-        unavailable.into_iter().map(Statement::from).filter(|claim| !summary.title.contains(claim)).collect();
+    let not_in_title: Vec<Claim> =
+        unavailable.into_iter().map(Claim::from).filter(|claim| !summary.title.contains(claim)).collect();
     let spare = run::taking_part(situation.world).len() - situation.quorum().need;
     let is_certain = spare == 0 || !has_slowdown(situation.world);
     summary.with_body(not_in_title).with_body(is_certain.then_some(NodeClaim::Spare(spare)))

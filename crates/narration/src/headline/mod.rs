@@ -24,7 +24,6 @@ pub(crate) mod suggestion;
 pub mod summary;
 pub mod words;
 
-pub use crate::released::account::Account;
 pub use suggestion::{Suggestion, Try};
 pub use summary::Fact;
 
@@ -34,7 +33,7 @@ use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
-use consensus_views::claims::{BroadcastClaim, LogClaim, NetworkClaim, NodeClaim, Statement, Verdict};
+use consensus_views::claims::{BroadcastClaim, Claim, LogClaim, NetworkClaim, NodeClaim, Verdict};
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::logs::Logs;
 use consensus_views::protocols::picture::Picture;
@@ -65,7 +64,7 @@ pub struct Headline {
     /// omitted.
     pub announcement: String,
     /// The claims from which the text was rendered.
-    pub account: Account,
+    pub summary: Summary,
 }
 
 impl Headline {
@@ -80,14 +79,11 @@ impl Headline {
         broken: Option<&BrokenGuarantee>,
     ) -> Headline {
         let summary = Summary::of(session, perspective, cluster, logs, picture, diagnosis, broken);
-        let render = |claims: &[Statement]| {
+        let render = |claims: &[Claim]| {
             claims.iter().map(|claim| claim.sentence(session.scenario().protocol)).collect::<Vec<_>>().join(" ")
         };
-        let is_counter = |claim: &Statement| {
-            matches!(
-                claim,
-                Statement::Broadcast(BroadcastClaim::Delivered { .. }) | Statement::Log(LogClaim::Committed(_))
-            )
+        let is_counter = |claim: &Claim| {
+            matches!(claim, Claim::Broadcast(BroadcastClaim::Delivered { .. }) | Claim::Log(LogClaim::Committed(_)))
         };
         let stall_diagnosis = match &summary.stall {
             Some(stall) if stall.progress == Progress::Slow && run::is_log(session.world()) => None,
@@ -108,14 +104,14 @@ impl Headline {
                 None if summary.title.iter().any(is_counter) => String::new(),
                 None => render(&summary.title),
             },
-            account: summary.into(),
+            summary,
         }
     }
 }
 
 impl Summary {
     /// Returns the claims and the suggestions of the current moment.
-    pub fn of(
+    fn of(
         session: &Session,
         perspective: &Perspective<'_>,
         cluster: &Cluster,
@@ -155,7 +151,7 @@ fn knowledge(situation: Situation<'_>, perspective: &Perspective<'_>, viewer: No
     let others = situation.cluster.nodes.iter().filter(|node| node.id != viewer);
     let last_seen: Vec<_> = others.map(|node| (node.id, perspective.last_heard(node.id, node.last_seen))).collect();
     let meaning_of_silence = match network::model(situation.world) {
-        Some(bounded @ NetworkClaim::Bounded { .. }) => Statement::from(bounded),
+        Some(bounded @ NetworkClaim::Bounded { .. }) => Claim::from(bounded),
         _ => NodeClaim::CannotTell.into(),
     };
     let claims =

@@ -8,7 +8,7 @@ use super::summary::{Situation, Summary};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, LeadershipInterval, MessageStatus, MilestoneKind, World};
-use consensus_views::claims::{DecisionClaim, LogClaim, NetworkClaim, StallClaim, Statement};
+use consensus_views::claims::{Claim, DecisionClaim, LogClaim, NetworkClaim, StallClaim};
 use consensus_views::setup;
 use consensus_views::state::cluster::{Node, Status};
 use consensus_views::state::run;
@@ -51,8 +51,8 @@ pub(super) fn model(world: &World) -> Option<NetworkClaim> {
 ///
 /// This happens when the visitor disrupts a stable network and then rewinds: the earlier time was not GST after all.
 pub(super) fn without_refuted_gst(head: &World, mut summary: Summary) -> Summary {
-    let is_refuted = |claim: &Statement| match claim {
-        Statement::Network(NetworkClaim::Stabilized { at, .. } | NetworkClaim::Since { at, .. }) => {
+    let is_refuted = |claim: &Claim| match claim {
+        Claim::Network(NetworkClaim::Stabilized { at, .. } | NetworkClaim::Since { at, .. }) => {
             head.gst(head.now()) != Some(*at)
         }
         _ => false,
@@ -181,7 +181,7 @@ pub(super) fn late_elections(situation: Situation<'_>, faults: &Faults) -> Optio
 pub(super) fn add_adversary_bound(world: &World, mut summary: Summary) -> Summary {
     if world.has_active_adversary() && !world.has_unbounded_adversary() {
         // The commit rule begins with "It", which would now refer to the adversary.
-        summary.body.retain(|claim| !matches!(claim, Statement::Log(LogClaim::CommitRule(_))));
+        summary.body.retain(|claim| !matches!(claim, Claim::Log(LogClaim::CommitRule(_))));
         summary.body.insert(0, StallClaim::BoundedAdversary(world.network().config().delta_us).into());
     }
     summary
@@ -193,7 +193,7 @@ pub(super) fn add_suggestion(world: &World, mut summary: Summary) -> Summary {
     // A decision is final, whatever the network does afterwards.
     let decided = run::has_decided(world);
     let is_stuck =
-        summary.stall.is_some() || matches!(summary.title[..], [Statement::Decision(DecisionClaim::ProposersDown(_))]);
+        summary.stall.is_some() || matches!(summary.title[..], [Claim::Decision(DecisionClaim::ProposersDown(_))]);
     let network_matters = !decided && !is_stuck;
 
     if disruption(world).is_none() {

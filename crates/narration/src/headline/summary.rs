@@ -7,7 +7,7 @@ use super::suggestion::Suggestion;
 use consensus_engine::diagnosis::stall::Stall;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
-use consensus_views::claims::Statement;
+use consensus_views::claims::Claim;
 use consensus_views::claims::nodes::{NodeClaim, QuorumSize};
 use consensus_views::colour::Label;
 use consensus_views::state::cluster::Cluster;
@@ -23,11 +23,11 @@ pub enum Fact {
 /// The claims about one moment of a run, and the suggestions for what to try next.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Summary {
-    pub title: Vec<Statement>,
+    pub title: Vec<Claim>,
     /// The emphasised claim, shown in bold below the title.
-    pub stress: Option<Statement>,
+    pub stress: Option<Claim>,
     /// The claims that follow in normal type.
-    pub body: Vec<Statement>,
+    pub body: Vec<Claim>,
     pub facts: Vec<Fact>,
     /// The things to try, the best one first.
     pub suggestions: Vec<Suggestion>,
@@ -37,23 +37,23 @@ pub struct Summary {
 
 impl Summary {
     /// Begins a summary with the first claim of its title.
-    pub(crate) fn titled(claim: impl Into<Statement>) -> Summary {
+    pub(crate) fn titled(claim: impl Into<Claim>) -> Summary {
         Summary::titled_all([claim])
     }
 
     /// Begins a summary with these claims as its title.
-    pub(crate) fn titled_all(claims: impl IntoIterator<Item = impl Into<Statement>>) -> Summary {
+    pub(crate) fn titled_all(claims: impl IntoIterator<Item = impl Into<Claim>>) -> Summary {
         Summary { title: claims.into_iter().map(Into::into).collect(), ..Summary::default() }
     }
 
     /// Adds a claim to the title.
-    pub(crate) fn and_title(mut self, claim: impl Into<Statement>) -> Summary {
+    pub(crate) fn and_title(mut self, claim: impl Into<Claim>) -> Summary {
         self.title.push(claim.into());
         self
     }
 
     /// Emphasises `claim`, if there is one. The previously emphasised claim moves to the start of the body.
-    pub(crate) fn with_emphasis(mut self, claim: Option<impl Into<Statement>>) -> Summary {
+    pub(crate) fn with_emphasis(mut self, claim: Option<impl Into<Claim>>) -> Summary {
         if let Some(claim) = claim {
             let previous = self.stress.replace(claim.into());
             self.body.splice(..0, previous);
@@ -62,7 +62,7 @@ impl Summary {
     }
 
     /// Adds claims to the body.
-    pub(crate) fn with_body(mut self, claims: impl IntoIterator<Item = impl Into<Statement>>) -> Summary {
+    pub(crate) fn with_body(mut self, claims: impl IntoIterator<Item = impl Into<Claim>>) -> Summary {
         self.body.extend(claims.into_iter().map(Into::into));
         self
     }
@@ -79,7 +79,7 @@ impl Summary {
     }
 
     /// Returns all claims in reading order.
-    pub fn claims(&self) -> impl Iterator<Item = &Statement> {
+    pub fn claims(&self) -> impl Iterator<Item = &Claim> {
         self.title.iter().chain(&self.stress).chain(&self.body)
     }
 }

@@ -56,7 +56,7 @@ pub fn omitted_faults(comparing: &Comparing, bar: usize) -> Option<String> {
 pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
     let lacks = |bar| (omitted_faults(comparing, bar), missed_faults(comparing, bar));
     let faults_differ = (1..comparing.comparison.bars.len()).any(|bar| lacks(bar) != lacks(0));
-    let (title, explanation) = words::headline_with(&comparing.comparison, &comparing.stalls, kind, faults_differ);
+    let (title, explanation) = words::headline(&comparing.comparison, &comparing.stalls, kind, faults_differ);
     (own_title(comparing).unwrap_or(title), explanation)
 }
 

@@ -222,12 +222,6 @@ impl Outcome {
     }
 }
 
-/// Returns a title and an explanation that summarise a comparison. It never calls a stall permanent, because a
-/// `Comparison` does not hold the reasons for its stalls.
-pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
-    headline_with(comparison, &[], kind, false)
-}
-
 /// Pairs each bar with its outcome. `stalls` is indexed by bar.
 fn outcomes<'a>(comparison: &'a Comparison, stalls: &[Vec<Stall>]) -> Vec<(&'a Bar, Outcome)> {
     let outcome = |(index, bar)| (bar, Outcome::of(bar, stalls.get(index).map_or(&[], Vec::as_slice), comparison.span));
@@ -277,8 +271,8 @@ pub(super) fn own_title(comparison: &Comparison, stalls: &[Vec<Stall>], own: usi
     Some(format!("{} {}. {others} {fate}.", bar.scenario.protocol.title, outcome.phrase().unwrap_or("does not stall")))
 }
 
-/// Works like [`headline`], but uses each bar's stalls to recognise permanent ones.
-pub(super) fn headline_with(
+/// Returns a title and an explanation that summarise a comparison. `stalls` shows which stalls are permanent.
+pub fn headline(
     comparison: &Comparison,
     stalls: &[Vec<Stall>],
     kind: Kind,

@@ -16,7 +16,7 @@ const MAX_OUTCOME_EVENTS: u32 = 50_000;
 /// faults of its own.
 pub fn figure_headline(player: &Player, headline: &Headline, heading: Option<&str>) -> Headline {
     let scenario = player.session.scenario();
-    let is_opening = matches!(headline.account.title[..], [Claim::Log(LogClaim::Opening(_))])
+    let is_opening = matches!(headline.summary.title[..], [Claim::Log(LogClaim::Opening(_))])
         && player.narrated_beats().is_empty()
         && player.commands.progress.is_none();
     let mut figure = headline.clone();

@@ -7,6 +7,7 @@
 
 pub mod broadcast;
 pub mod change;
+mod claim;
 pub mod decision;
 pub mod liars;
 pub mod limit;
@@ -17,11 +18,10 @@ pub mod order;
 pub mod paxos;
 pub mod rounds;
 pub mod stall;
-pub mod statement;
 pub mod verdict;
 
-pub use crate::released::claim::{Claim, sentences};
 pub use broadcast::BroadcastClaim;
+pub use claim::Claim;
 pub use decision::DecisionClaim;
 pub use liars::LiarClaim;
 pub use log::LogClaim;
@@ -31,5 +31,4 @@ pub use order::OrderClaim;
 pub use paxos::PaxosClaim;
 pub use rounds::RoundClaim;
 pub use stall::StallClaim;
-pub use statement::Statement;
 pub use verdict::Verdict;

@@ -90,7 +90,7 @@ pub fn fork_time(world: &World) -> Option<u64> {
 /// Returns the basic description of a violated property, or `None` if the property is not violated.
 fn as_violation(Property { name, source, status, .. }: Property) -> Option<BrokenGuarantee> {
     let Status::Violated { event, why } = status else { return None };
-    // A property's source has the form "Statement. Paper, section".
+    // A property's source has the form "Claim. Paper, section".
     let (statement, source) = source.rsplit_once(". ").unwrap_or((source, ""));
     Some(BrokenGuarantee { name, says: statement, source, why, more: 0, event, disagreement: None, outside: None })
 }

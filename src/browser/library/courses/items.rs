@@ -6,7 +6,6 @@
 use super::error::LoadError;
 use super::fetching::{escape, fetch};
 use super::{Course, SHIPPED, is_custom, load_from, stored_file};
-use crate::browser::library::topics::read_lesson;
 use consensus_engine::learning::{Challenge, Document, DocumentError, Lesson};
 use consensus_engine::scenario::json;
 use consensus_presentation::collection::Part;
@@ -64,14 +63,14 @@ pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
     if !Part::Lesson.items(&collection).into_iter().any(|item| item == id) {
         return None;
     }
-    let lesson = load_shipped_item("lessons", id, read_lesson).await.ok()??;
+    let lesson = load_shipped_item("lessons", id, Lesson::from_json).await.ok()??;
     register(Part::Lesson, &lesson.id, &lesson.title);
     Some(lesson)
 }
 
 /// Looks for a lesson in the course, then in the file opened in this tab, then among the shipped lessons.
 pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>, LoadError> {
-    let load_file = || load_shipped_item("lessons", id, read_lesson);
+    let load_file = || load_shipped_item("lessons", id, Lesson::from_json);
     let listed = course.all_lessons().find(|lesson| lesson.id == id).cloned();
     Ok(match (listed, stored_file()) {
         (Some(listed), _) if is_bundled_copy(course, id) => {

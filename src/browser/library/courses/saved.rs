@@ -3,7 +3,6 @@
 
 use super::store;
 use crate::browser::library::drafts::Key;
-use crate::browser::library::topics::read_document;
 use crate::browser::platform::{address, storage};
 use consensus_engine::fingerprint;
 use consensus_engine::learning::Document;
@@ -27,7 +26,7 @@ pub fn store_file(text: &str) {
 
 /// Returns the file last saved by [`store_file`].
 pub fn stored_file() -> Option<Document> {
-    read_document(&storage::read_in_tab(OPENED_FILE_KEY)?).ok()
+    Document::from_json(&storage::read_in_tab(OPENED_FILE_KEY)?).ok()
 }
 
 /// A course from a local file or an editor preview, which the tab shows instead of the course in its URL.

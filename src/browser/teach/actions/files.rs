@@ -17,7 +17,6 @@ use crate::browser::library::courses::{self, OpenedCourse};
 use crate::browser::library::drafts::{self, Key};
 use crate::browser::library::learner;
 use crate::browser::library::state::load_course;
-use crate::browser::library::topics::read_document;
 use crate::browser::navigation::actions::{notify, set_notice};
 use crate::browser::navigation::error::ActionError;
 use crate::browser::navigation::router::navigate;
@@ -225,7 +224,7 @@ pub fn open_if_activity(cx: &AppContext, text: &str) -> Result<Option<Document>,
         visit_with(cx, || open_practice_set(cx, text).unwrap_or(Ok(())))?;
         return Ok(None);
     }
-    match read_document(text)? {
+    match Document::from_json(text)? {
         Document::Lesson(lesson) => visit_with(cx, || begin_lesson(cx, Rc::new(*lesson), Some(0)))?,
         Document::Challenge(challenge) => visit_with(cx, || set_challenge(cx, Rc::new(*challenge)))?,
         other => return Ok(Some(other)),

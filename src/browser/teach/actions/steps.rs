@@ -6,7 +6,6 @@ use crate::browser::learn::actions::lessons::open_step;
 use crate::browser::library::courses;
 use crate::browser::library::drafts::{self, Key, edit_draft};
 use crate::browser::library::state::load_course;
-use crate::browser::library::topics::read_lesson;
 use crate::browser::navigation::actions::{open_overlay, report_error, set_notice, show_error};
 use crate::browser::navigation::error::ActionError;
 use crate::browser::navigation::state::Overlay;
@@ -15,6 +14,7 @@ use crate::browser::platform::dom;
 use crate::browser::play::actions::planning::{defer, plan_run};
 use crate::browser::play::actions::screens::{show_run, visit_with};
 use crate::browser::play::playback::Playback;
+use consensus_engine::learning::Lesson;
 use consensus_presentation::authoring::steps::questions::Offer;
 use consensus_presentation::authoring::steps::{LessonStepError, lesson, slide, texts};
 use consensus_presentation::authoring::{Draft, Kind};
@@ -95,7 +95,7 @@ pub async fn show_part(cx: &AppContext, key: Key, index: usize) -> Result<(), Ac
     // Make this the most recent draft: if several share a name, the link back to the editor picks that one.
     drafts::move_to_front(key);
     if draft.kind == Kind::Lesson {
-        let lesson = Rc::new(read_lesson(&text)?);
+        let lesson = Rc::new(Lesson::from_json(&text)?);
         courses::store_file(&text);
         open_step(cx, lesson, index);
         // Load the course, because a step may link to its challenges.

@@ -129,10 +129,12 @@ fn a_written_table_is_read_back() {
             );
             let answer = format!("{} {link} {}", random_text(random, &prose, 3), random_text(random, &prose, 3));
             writer.write_record([&name, &answer]).unwrap();
-            written.push(class::Submission { name, link });
+            written.push((name, link));
         }
         let text = String::from_utf8(writer.into_inner().unwrap()).unwrap();
-        assert_eq!(class::read(&text), (written, true), "{text}");
+        let table = Table::read(text.as_bytes()).unwrap();
+        let found = Vec::from_iter(table.rows.iter().map(|row| (row.name.clone(), row.first_answer())));
+        assert_eq!((found, table.has_heading_row()), (written, true), "{text}");
     });
 }
 

@@ -9,6 +9,11 @@ pub fn table(text: &str) -> Table {
     Table::read(text.replace("LINK", &format!("{ADDRESS}{}", *RUN)).as_bytes()).expect(text)
 }
 
+/// Returns the name and the first answer of each row.
+pub fn answers(table: &Table) -> Vec<(&str, String)> {
+    table.rows.iter().map(|row| (row.name.as_str(), row.first_answer())).collect()
+}
+
 pub fn marks(table: &Table) -> Vec<Mark> {
     class::mark_all(&challenge("unseat-a-leader"), &table.rows, 1).collect()
 }
@@ -110,9 +115,9 @@ fn a_link_broken_at_any_width_is_one_row() {
     let link = format!("{ADDRESS}{}&as=n0&impossible", *RUN);
     for width in 40..120 {
         let text = format!("{}\nGrace {}\n", wrap(&format!("Ada {link}"), width, "\n"), *RUN);
-        let (submissions, _) = class::read(&text);
-        let names: Vec<&str> = submissions.iter().map(|submission| submission.name.as_str()).collect();
-        assert_eq!((names, &submissions[0].link), (vec!["Ada", "Grace"], &link), "{text}");
+        let found = table(&text);
+        let (names, links): (Vec<&str>, Vec<String>) = answers(&found).into_iter().unzip();
+        assert_eq!((names, &links[0]), (vec!["Ada", "Grace"], &link), "{text}");
         assert_eq!(table(&text).rows[1].line, text.lines().count());
     }
 }

@@ -1,10 +1,11 @@
 //! Tests that scenarios, links, lessons, challenges and slide decks saved by earlier releases still behave the same.
 //! The fixtures are in `tests/released`, in one folder per release, named by its commit hash.
 
-use consensus_engine::learning::deck::{Run, Slide};
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
+use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::grade::grade;
 use consensus_engine::learning::{Challenge, Collection, Deck, Lesson};
-use consensus_engine::learning::{DeckEntry, DeckFile};
+use consensus_engine::learning::{DeckEntry, Slide};
 use consensus_engine::scenario::{library, link};
 use consensus_engine::{Recording, Scenario, Session};
 use serde_json::{Value, json};
@@ -81,14 +82,15 @@ fn stored_lessons_play() {
     assert_eq!(stored_documents("collection").iter().map(count_lessons).collect::<BTreeSet<usize>>(), [19, 30].into());
 }
 
-/// Reads the deck as a program for 9c5e5465 does, and compares it with what the page of that release showed.
+/// Compares the deck with what the page of 9c5e5465 showed.
 #[test]
 fn stored_captions_appear_at_the_same_events() {
     let file = |name: &str| std::fs::read_to_string(repository().join("tests/released/9c5e5465").join(name)).unwrap();
     let mut moments = Vec::new();
-    for (number, slide) in (1..).zip(Deck::from_json(&file("deck.json")).unwrap().unwrap().slides) {
-        let Slide::Run(run @ Run::Link(link)) = &slide else { panic!("slide {number} has no link") };
-        let narration = run.narration().expect("a caption");
+    for (number, slide) in (1..).zip(Deck::from_json(&file("deck.json")).unwrap().unwrap().entries) {
+        let DeckEntry::Slide(Slide { run: Run::Link(link), narration: Some(narration) }) = &slide else {
+            panic!("slide {number} has no link with a caption")
+        };
         let mut session = Session::open(link::decode(link).unwrap().0).unwrap();
         let stops = narration.stops.iter().map(|stop| (stop.event, &stop.text));
         for (event, text) in [(session.world().events(), &narration.text)].into_iter().chain(stops) {
@@ -105,15 +107,19 @@ fn stored_captions_appear_at_the_same_events() {
 #[test]
 fn a_bare_link_with_a_narration_keeps_its_caption() {
     let file = std::fs::read_to_string(repository().join("tests/released/9c5e5465/deck.json")).unwrap();
-    let deck = Deck::from_json(&file).unwrap().unwrap();
-    let link = |slide: &Slide| if let Slide::Run(Run::Link(link)) = slide { link.clone() } else { panic!("no link") };
-    let bare = json!({"version": 1, "title": deck.title, "scenarios": Vec::from_iter(deck.slides.iter().map(link))});
+    let link = |slide: &Value| {
+        let mut narration = slide.as_object().unwrap().clone();
+        let link = narration.shift_remove("link").unwrap();
+        let encoded = BASE64_URL_SAFE_NO_PAD.encode(json!(narration).to_string());
+        format!("{}&narration={encoded}", link.as_str().unwrap())
+    };
+    let mut bare: Value = file.parse().unwrap();
+    bare["scenarios"] = bare["scenarios"].as_array().unwrap().iter().map(link).collect();
     let narrations = |text: &str| {
         let narration = |entry| if let DeckEntry::Slide(slide) = entry { slide.narration } else { None };
-        Vec::from_iter(DeckFile::from_json(text).unwrap().unwrap().entries.into_iter().map(narration))
+        Vec::from_iter(Deck::from_json(text).unwrap().unwrap().entries.into_iter().map(narration))
     };
     assert_eq!(narrations(&bare.to_string()), narrations(&file));
-    assert_eq!(Deck::from_json(&bare.to_string()), Ok(Some(deck)));
 }
 
 /// A solution that passed must still pass, against both the stored challenge and its current version.

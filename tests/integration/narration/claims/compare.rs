@@ -221,10 +221,13 @@ fn the_crash_of_a_leader_stops_only_lamport_for_ever() {
         "Raft stalls for a while. One other protocol stays stalled."
     );
     let comparison = comparing.comparison;
-    assert_eq!(words::headline(&comparison, Kind::Protocols).0, "Still stalled at the end: Lamport’s total order.");
+    assert_eq!(
+        words::headline(&comparison, &[], Kind::Protocols, false).0,
+        "Still stalled at the end: Lamport’s total order."
+    );
     let calm = compared(Recording::new(setup::opening()), Kind::Protocols).comparison;
     let total = consensus_views::english::number(calm.bars.len());
-    assert_eq!(words::headline(&calm, Kind::Protocols).0, format!("All {total} run without stalling."));
+    assert_eq!(words::headline(&calm, &[], Kind::Protocols, false).0, format!("All {total} run without stalling."));
 }
 
 #[test]
@@ -235,7 +238,7 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
     let visitor = setup::liars::with_lying_leader(&session).unwrap();
     for recording in [visitor, shipped("raft-lying-leader"), shipped("pbft-lying-primary")] {
         let comparing = compared(recording, Kind::Protocols);
-        let title = words::headline(&comparing.comparison, Kind::Protocols).0;
+        let title = words::headline(&comparing.comparison, &[], Kind::Protocols, false).0;
         let protocols = comparing.comparison.bars.iter().map(|bar| bar.scenario.protocol);
         let crash_tolerant = protocols.filter(|protocol| !protocol.tolerates_byzantine_faults());
         let forked = consensus_engine::english::and(crash_tolerant.map(|protocol| protocol.title));

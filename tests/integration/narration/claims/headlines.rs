@@ -189,7 +189,7 @@ fn each_network_is_named_as_a_cause() {
             let mut session = Session::try_new(run(model)).unwrap();
             session.advance(12_000_000);
             let follow = |session: &mut Session, label: Option<&str>| {
-                let suggestions = view(session).headline.account.suggestions.clone();
+                let suggestions = view(session).headline.summary.suggestions.clone();
                 let chosen = suggestions
                     .into_iter()
                     .take(2)

@@ -32,12 +32,11 @@ mod storyboard;
 mod wording;
 
 use consensus_engine::scenario::{Model, Scenario};
-use consensus_views::claims::statement::Statement;
+use consensus_views::claims::Claim;
 use consensus_views::claims::{LiarClaim, OrderClaim};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::cases::{Case, cases};
 use test_support::effort::{TestEffort, env_number};
-use test_support::ensure;
 use test_support::visitor::{self, Moment};
 
 /// The outcome of a check: the error says what is true instead.
@@ -53,7 +52,6 @@ const CHECKS: &[(&str, Check)] = &[
     ("suggestions", remedies::check),
     ("what would end a stall", remedies::ending),
     ("pictures", pictures::check),
-    ("the released claims", released_claims),
     ("an order without a leader", |moment| {
         OrderClaim::about(moment.world).iter().try_for_each(|claim| order::check(claim, moment))
     }),
@@ -69,38 +67,27 @@ const CHECKS: &[(&str, Check)] = &[
     ("the space-time history", details::history),
 ];
 
-fn check(claim: &Statement, moment: &Moment<'_>) -> Checked {
+fn check(claim: &Claim, moment: &Moment<'_>) -> Checked {
     match claim {
-        Statement::Nodes(claim) => nodes::check(claim, moment),
-        Statement::Network(claim) => network::check(claim, moment),
-        Statement::Log(claim) => log::check(claim, moment),
-        Statement::Decision(claim) => decision::check(claim, moment),
-        Statement::Duel(claim) => decision::duel(claim, moment),
-        Statement::Paxos(claim) => decision::paxos(claim, moment),
-        Statement::Rounds(claim) => decision::rounds(claim, moment),
-        Statement::Broadcast(claim) => broadcast::check(claim, moment),
-        Statement::Order(claim) => order::check(claim, moment),
-        Statement::Liars(claim) => liars::check(claim, moment),
-        Statement::Stall(claim) => root_causes::check(claim, moment),
-        Statement::Change(claim) => change::check(claim, moment),
-        Statement::Limit(claim) => limits::check(claim, moment),
-        Statement::Verdict(claim) => stage::verdict(claim, moment),
+        Claim::Nodes(claim) => nodes::check(claim, moment),
+        Claim::Network(claim) => network::check(claim, moment),
+        Claim::Log(claim) => log::check(claim, moment),
+        Claim::Decision(claim) => decision::check(claim, moment),
+        Claim::Duel(claim) => decision::duel(claim, moment),
+        Claim::Paxos(claim) => decision::paxos(claim, moment),
+        Claim::Rounds(claim) => decision::rounds(claim, moment),
+        Claim::Broadcast(claim) => broadcast::check(claim, moment),
+        Claim::Order(claim) => order::check(claim, moment),
+        Claim::Liars(claim) => liars::check(claim, moment),
+        Claim::Stall(claim) => root_causes::check(claim, moment),
+        Claim::Change(claim) => change::check(claim, moment),
+        Claim::Limit(claim) => limits::check(claim, moment),
+        Claim::Verdict(claim) => stage::verdict(claim, moment),
     }
 }
 
-/// Checks that the headline's public `Claim`s produce the same sentences as the internal `Statement`s that are tested
-/// here.
-fn released_claims(moment: &Moment<'_>) -> Checked {
-    let (account, protocol) = (&moment.view.headline.account, moment.world.scenario().protocol);
-    let summary = moment.summary();
-    ensure!(*account == summary.clone().into());
-    let released = account.claims().map(|claim| claim.sentence(protocol));
-    ensure!(released.eq(summary.claims().map(|claim| claim.sentence(protocol))));
-    Ok(())
-}
-
 /// Returns the name of a claim without its fields, such as "Log::Leads".
-fn kind_of(claim: &Statement) -> String {
+fn kind_of(claim: &Claim) -> String {
     let name = format!("{claim:?}");
     name.split(|character: char| !character.is_alphabetic()).take(2).collect::<Vec<_>>().join("::")
 }

@@ -26,11 +26,11 @@ fn is_stall(claim: &Claim) -> bool {
 }
 
 pub fn check(moment: &Moment<'_>) -> Checked {
-    let account = &moment.view.headline.account;
+    let summary = &moment.view.headline.summary;
     // The remedy for a root cause has its own check, `ending`.
     let mut needs_remedy =
-        account.title.iter().any(is_stall) && moment.summary().stall.is_none() && !moment.world.network().manual();
-    for suggestion in account.suggestions.iter().take(2) {
+        summary.title.iter().any(is_stall) && moment.summary().stall.is_none() && !moment.world.network().manual();
+    for suggestion in summary.suggestions.iter().take(2) {
         let Try::Act(actions) = &suggestion.what else { continue };
         let mut future = Future::of(moment);
         ensure!(actions.iter().all(|action| future.act(action.clone())), "“{}” has no effect", suggestion.label);
@@ -57,7 +57,7 @@ pub fn check(moment: &Moment<'_>) -> Checked {
 
 /// Checks that each repair of a stall works.
 pub fn ending(moment: &Moment<'_>) -> Checked {
-    let Some(stall) = moment.summary().stall else { return Ok(()) };
+    let Some(stall) = &moment.summary().stall else { return Ok(()) };
     // No repair allows for a node that is about to turn Byzantine.
     if moment.world.byzantine_config().nodes != moment.world.byzantine_nodes() {
         return Ok(());
@@ -86,7 +86,7 @@ fn makes_progress(moment: &Moment<'_>, future: &mut Future) -> bool {
     if world.scenario().protocol.problem != Problem::Replication {
         // The remedy removes the obstacle. A node may still have to be given something to do.
         let node = world.largest_group(future.witness.taking_part(world)).iter().next();
-        let has_work = matches!(moment.view.headline.account.title[0], Claim::Decision(_));
+        let has_work = matches!(moment.view.headline.summary.title[0], Claim::Decision(_));
         if !has_work && let Some(node) = world.needed_node().or(node) {
             future.perform(Verb::Propose { node, value: "1".to_owned() });
         }

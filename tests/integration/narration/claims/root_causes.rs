@@ -114,7 +114,7 @@ fn progress(moment: &Moment<'_>) -> Checked {
         return Ok(());
     }
     let has_committed = |future: &Future| future.session.world().last_new_delivery_at() > world.last_new_delivery_at();
-    match moment.summary().stall.map(|stall| stall.progress) {
+    match moment.summary().stall.as_ref().map(|stall| stall.progress) {
         Some(Progress::Stalled) => ensure!(!has_committed(&Future::of(moment).later()), "it commits"),
         _ => ensure!(world.clients().all_answered() || Future::of(moment).eventually(has_committed), "it stalls"),
     }

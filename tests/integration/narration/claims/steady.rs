@@ -10,7 +10,7 @@ use consensus_engine::session::Session;
 use consensus_narration::headline::{Headline, Try};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
-use consensus_views::claims::statement::Statement;
+use consensus_views::claims::Claim;
 use consensus_views::claims::{BroadcastClaim, LogClaim, OrderClaim};
 use consensus_views::setup;
 use consensus_views::setup::restart::with_longer_timeouts;
@@ -31,13 +31,13 @@ fn text(headline: &Headline) -> String {
     format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1)
 }
 
-fn reports_progress(claim: &Statement) -> bool {
+fn reports_progress(claim: &Claim) -> bool {
     use LogClaim::{Committed, Leads, LeadsNow, LeadsWithout, Opening, StillLeads};
     matches!(
         claim,
-        Statement::Log(Opening(_) | Committed(_) | Leads(_) | LeadsNow(_) | StillLeads(_) | LeadsWithout { .. })
-            | Statement::Broadcast(BroadcastClaim::Opening(_) | BroadcastClaim::Delivered { .. })
-            | Statement::Order(OrderClaim::Skipped(_))
+        Claim::Log(Opening(_) | Committed(_) | Leads(_) | LeadsNow(_) | StillLeads(_) | LeadsWithout { .. })
+            | Claim::Broadcast(BroadcastClaim::Opening(_) | BroadcastClaim::Delivered { .. })
+            | Claim::Order(OrderClaim::Skipped(_))
     )
 }
 

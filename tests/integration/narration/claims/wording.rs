@@ -15,15 +15,15 @@ use test_support::witness::is_named;
 /// title won.
 pub fn one_moment(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
-    let (account, protocol) = (&view.headline.account, world.scenario().protocol);
-    let leader_in_title = account.title.iter().find_map(|claim| match *claim {
+    let (summary, protocol) = (&view.headline.summary, world.scenario().protocol);
+    let leader_in_title = summary.title.iter().find_map(|claim| match *claim {
         Claim::Log(LogClaim::Leads(node) | LogClaim::LeadsNow(node) | LogClaim::StillLeads(node)) => Some(node),
         _ => None,
     });
     // Each round of Multi-Paxos has one ballot number per node.
     let stride = if protocol.id == "multi-paxos" { witness.all.len() as u64 } else { 1 };
     let epochs = || witness.up.iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch);
-    for claim in account.claims() {
+    for claim in summary.claims() {
         let sentence = claim.sentence(protocol);
         match *claim {
             Claim::Network(NetworkClaim::TakenForDead { leader, .. } | NetworkClaim::GaveUp { leader }) => {
@@ -59,12 +59,12 @@ pub fn one_moment(moment: &Moment<'_>) -> Checked {
 pub fn missing_quorum(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let recovering: NodeSet = witness.running().iter().filter(|node| world.cluster().recovering(*node)).collect();
-    let counts = view.headline.account.claims().any(|claim| match *claim {
+    let counts = view.headline.summary.claims().any(|claim| match *claim {
         Claim::Log(LogClaim::Reaches { reached, quorum, .. }) => reached < quorum.need,
         Claim::Nodes(NodeClaim::TooFew { .. }) | Claim::Log(LogClaim::SideRule(_)) => true,
         _ => false,
     });
-    let named = view.headline.account.claims().any(|claim| *claim == Claim::Nodes(NodeClaim::Recovering(recovering)));
+    let named = view.headline.summary.claims().any(|claim| *claim == Claim::Nodes(NodeClaim::Recovering(recovering)));
     ensure!(!counts || recovering.is_empty() || named, "{recovering:?} recover: {:?}", view.headline.lead);
     Ok(())
 }

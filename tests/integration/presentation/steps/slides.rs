@@ -1,8 +1,8 @@
 //! Tests the slide editor. A slide has a caption and usually a run, which stops at chosen *beats* (narrated steps).
 
 use crate::steps::lecturer::{at_some_moment, player};
-use consensus_engine::learning::Deck;
-use consensus_engine::learning::deck::{Run, Slide};
+use consensus_engine::learning::deck::Run;
+use consensus_engine::learning::{Deck, DeckEntry};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Verb, library, link};
@@ -24,13 +24,15 @@ const CAPTION: &str = "<b>#v2.AAAA</b> & \"more\"";
 fn open_slide(slide: &Value) -> Player {
     let deck = slide::deck(slide.clone());
     assert_eq!(texts::deck_mistake(&deck), None);
-    let Slide::Run(run) = Deck::from_json(&deck.to_string()).unwrap().unwrap().slides.remove(0) else { panic!() };
+    let DeckEntry::Slide(slide) = Deck::from_json(&deck.to_string()).unwrap().unwrap().entries.remove(0) else {
+        panic!()
+    };
     let mut player = player(&setup::opening());
-    match &run {
+    match &slide.run {
         Run::Link(text) => player.open(link::decode(text).unwrap().0).unwrap(),
         Run::Scenario(scenario) => player.start(scenario).unwrap(),
     }
-    player.load_slide_narration(&consensus_engine::learning::Slide::of(run.clone()));
+    player.load_slide_narration(&slide);
     player.begin_slide();
     player
 }
@@ -239,10 +241,8 @@ fn a_slide_without_a_run_is_edited_field_by_field_and_keeps_its_texts() {
 }
 
 #[test]
-fn a_program_gets_the_runs_of_a_deck_and_a_mistake_in_a_table_is_named() {
+fn a_mistake_in_a_table_is_named() {
     let read = |slides: Value| Deck::from_json(&json!({"version": 1, "title": "A", "scenarios": slides}).to_string());
-    assert_eq!(read(json!([{"caption": "A"}, "paxos-duel"])), read(json!(["paxos-duel"])));
-    assert_eq!(read(json!([{"caption": "A"}])), Ok(None));
     for (field, value, expected) in [
         ("table", json!([["a", "b"], ["c", "d", "e"]]), "table[1]: expected 2 cells, as in the first row, found 3"),
         ("table", json!([["a", "b"]]), "table: expected an array of 2 to 8 rows, found 1"),

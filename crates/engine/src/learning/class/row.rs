@@ -50,14 +50,6 @@ impl Row {
         }
     }
 
-    /// Returns a row with this name and this text as its answer.
-    pub fn of_answer(name: &str, answer: &str) -> Row {
-        let mut row = Row::new(1, vec![Cell::read(answer, 1, false)]);
-        row.collect_answers(&[0]);
-        let cells = vec![name.to_owned()];
-        Row { name: join_name(&[name]).unwrap_or_else(|| "line 1".to_owned()), id: name.to_owned(), cells, ..row }
-    }
-
     /// Returns the links of the row, damaged ones included.
     pub fn links(&self) -> impl Iterator<Item = &Found> {
         self.answers.iter().filter_map(|answer| if let Answer::Link(link) = answer { Some(link) } else { None })
@@ -89,7 +81,7 @@ impl Row {
     }
 
     /// Returns the first answer as text, or an empty text.
-    pub(super) fn first_answer(&self) -> String {
+    pub fn first_answer(&self) -> String {
         match self.answers.first() {
             Some(Answer::Link(link)) => format!("{}{}", link.address, link.fragment()),
             Some(Answer::Claim) => CLAIM.to_owned(),

@@ -125,7 +125,8 @@ impl Table {
         Ok(table)
     }
 
-    pub(super) fn has_heading_row(&self) -> bool {
+    /// Returns whether the first row names the columns.
+    pub fn has_heading_row(&self) -> bool {
         self.heading_width > 0
     }
 

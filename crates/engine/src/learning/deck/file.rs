@@ -18,7 +18,7 @@ const NARRATED_FIELDS: &[&str] = &["link", "caption", "text", "stops"];
 
 /// A parsed deck whose references to other files are not yet resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DeckFile {
+pub struct Deck {
     pub title: String,
     /// At least one entry.
     pub entries: Vec<DeckEntry>,
@@ -48,13 +48,13 @@ impl Slide {
     }
 }
 
-impl DeckFile {
+impl Deck {
     /// Reads the deck of a collection. Returns `None` if it lists no scenarios.
-    pub fn from_json(text: &str) -> Result<Option<DeckFile>, DocumentError> {
-        DeckFile::read(&open_versioned(&parse_json(text)?, &Path::Root("the collection"))?)
+    pub fn from_json(text: &str) -> Result<Option<Deck>, DocumentError> {
+        Deck::read(&open_versioned(&parse_json(text)?, &Path::Root("the collection"))?)
     }
 
-    pub(crate) fn read(collection: &Object<'_>) -> Result<Option<DeckFile>, DocumentError> {
+    pub(crate) fn read(collection: &Object<'_>) -> Result<Option<Deck>, DocumentError> {
         let Some(listed) = collection.get(SLIDES_FIELD) else { return Ok(None) };
         if let Some(count) = listed.as_array().map(Vec::len).filter(|count| *count > MOST_SLIDES) {
             return Err(collection
@@ -62,10 +62,7 @@ impl DeckFile {
                 .into());
         }
         let title = read_text(collection, "title", MAX_COLLECTION_TITLE_CHARS)?;
-        Ok(Some(DeckFile {
-            title,
-            entries: read_array(collection, SLIDES_FIELD, "an array of scenarios", read_entry)?,
-        }))
+        Ok(Some(Deck { title, entries: read_array(collection, SLIDES_FIELD, "an array of scenarios", read_entry)? }))
     }
 }
 

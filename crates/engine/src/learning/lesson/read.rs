@@ -21,7 +21,7 @@ const QUESTION_FIELDS: &[&str] = &["ask", "answer", "until", "right", "reveal"];
 const TASK_FIELDS: &[&str] = &["tasks", "solution", "after", "hints", "withhold_solution", "dead_ends"];
 const CHALLENGE_FIELDS: &[&str] = &["challenges", "practice"];
 
-/// The topics that a step can declare. They only affect the page's picture, which reads them from the file.
+/// The topics that a step can declare. They only affect the page's picture.
 const TOPICS: &[&str] = &[
     "terms",
     "entries",
@@ -96,11 +96,9 @@ fn read_practice(json: &Value, path: &Path<'_>) -> Result<Practice, DocumentErro
     Ok(Practice { kind: object.required("kind", expected, kind)?, seed })
 }
 
-fn check_topic(json: &Value, path: &Path<'_>) -> Result<(), DocumentError> {
-    if json.as_str().is_some_and(|topic| TOPICS.contains(&topic)) {
-        return Ok(());
-    }
-    Err(FieldError::unexpected(path, format!("one of {}", list(TOPICS)), json).into())
+fn read_topic(json: &Value, path: &Path<'_>) -> Result<&'static str, DocumentError> {
+    let topic = TOPICS.iter().copied().find(|topic| json == topic);
+    Ok(topic.ok_or_else(|| FieldError::unexpected(path, format!("one of {}", list(TOPICS)), json))?)
 }
 
 fn read_takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, DocumentError> {
@@ -158,11 +156,13 @@ fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Resu
     if opens_at_us.is_some() && own_scenario.is_none() {
         return Err(object.field_error("opens_at_ms", DocumentProblem::OpeningWithoutScenario).into());
     }
-    if object.get("topics").and_then(Value::as_array).is_none_or(|topics| !topics.is_empty()) {
-        read_optional_array(&object, "topics", "an array of topics", check_topic)?;
-    }
+    let topics = match object.get("topics") {
+        None => None,
+        Some(Value::Array(topics)) if topics.is_empty() => Some(Vec::new()),
+        Some(_) => Some(read_array(&object, "topics", "an array of topics", read_topic)?),
+    };
     let practice = read_optional_array(&object, "practice", "an array of kinds of question", read_practice)?;
-    Ok(LessonStep { text, scenario: own_scenario, opens_at_us, exercise, help, practice })
+    Ok(LessonStep { text, scenario: own_scenario, opens_at_us, exercise, help, practice, topics })
 }
 
 fn read_tasks(step: &Object<'_>, scenario: &Scenario) -> Result<Exercise, DocumentError> {

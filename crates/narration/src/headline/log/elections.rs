@@ -6,13 +6,13 @@ use crate::headline::network;
 use crate::headline::summary::Situation;
 use consensus_engine::protocol::NodeId;
 use consensus_views::claims::log::Election;
-use consensus_views::claims::{LogClaim, NetworkClaim, Statement};
+use consensus_views::claims::{Claim, LogClaim, NetworkClaim};
 use consensus_views::protocols;
 use consensus_views::state::cluster::Status;
 
 /// Returns claims that say why there is or was an election, and then how many re-elections there have been. `leader`
 /// is the leader that the headline's title names, if any.
-pub(super) fn explain(situation: Situation<'_>, faults: &Faults, leader: Option<NodeId>) -> Vec<Statement> {
+pub(super) fn explain(situation: Situation<'_>, faults: &Faults, leader: Option<NodeId>) -> Vec<Claim> {
     let mut claims = Vec::from_iter(reason(situation, faults, leader));
     if let Some(late) = network::late_elections(situation, faults) {
         let reelections = situation.world.leaderships().len().saturating_sub(1);
@@ -26,7 +26,7 @@ pub(super) fn explain(situation: Situation<'_>, faults: &Faults, leader: Option<
 
 /// Explains why the previous leader was suspected or gave up. Names the current candidate instead if that explanation
 /// is more than one election old, or would contradict the title.
-fn reason(situation: Situation<'_>, faults: &Faults, leader: Option<NodeId>) -> Option<Statement> {
+fn reason(situation: Situation<'_>, faults: &Faults, leader: Option<NodeId>) -> Option<Claim> {
     let suspicion = network::suspicion(situation, faults)?;
     let (NetworkClaim::TakenForDead { leader: deposed, .. } | NetworkClaim::GaveUp { leader: deposed }) = suspicion
     else {
@@ -42,7 +42,7 @@ fn reason(situation: Situation<'_>, faults: &Faults, leader: Option<NodeId>) -> 
     };
     let max_epoch = situation.cluster.nodes.iter().map(|node| node.epoch).max()?;
     let is_recent = election_number(situation, max_epoch) <= election_number(situation, deposed_leadership.epoch) + 1;
-    if fits_title && is_recent { Some(suspicion.into()) } else { challenger.map(Statement::from) }
+    if fits_title && is_recent { Some(suspicion.into()) } else { challenger.map(Claim::from) }
 }
 
 /// Names the candidate with the highest epoch, if that epoch is greater than `epoch`.

@@ -2,7 +2,7 @@
 
 use super::files::{Fields, Header};
 use super::words;
-use consensus_engine::learning::DeckFile;
+use consensus_engine::learning::Deck;
 use consensus_engine::learning::{Challenge, Collection, DocumentError, Lesson};
 use consensus_engine::scenario::{JsonError, json};
 use serde::{Deserialize, Serialize};
@@ -100,7 +100,7 @@ impl Draft {
         match self.kind {
             Kind::Challenge => Challenge::from_json(&text).map(drop),
             Kind::Lesson => Lesson::from_json(&text).map(drop),
-            Kind::Slides => DeckFile::from_json(&text).map(drop),
+            Kind::Slides => Deck::from_json(&text).map(drop),
             Kind::Course => Collection::from_json(&text).map(drop),
         }?;
         Ok(text)

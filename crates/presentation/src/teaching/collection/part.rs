@@ -1,6 +1,6 @@
 //! Recognises, validates and lists the items of a *collection*, the JSON file that describes a course.
 
-use consensus_engine::learning::DeckFile;
+use consensus_engine::learning::Deck;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, DocumentError, Lesson};
 use consensus_engine::scenario::{JsonError, Scenario, ScenarioError};
@@ -104,7 +104,7 @@ impl Part {
             Part::Challenge => _ = Challenge::from_json(&text)?,
             Part::Practice => _ = PracticeSet::read(file)?,
             Part::Exercise => _ = Exercise::from_json(&text)?,
-            Part::Deck => _ = DeckFile::from_json(&text)?.ok_or(ItemError::NotADeck)?,
+            Part::Deck => _ = Deck::from_json(&text)?.ok_or(ItemError::NotADeck)?,
         }
         Ok(())
     }

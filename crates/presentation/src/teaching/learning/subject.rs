@@ -8,7 +8,6 @@ use consensus_player::view::View;
 use consensus_stage::detail::Detail;
 use consensus_stage::topics::{NAMES, Topics};
 use consensus_views::protocols;
-use serde_json::Value;
 
 /// The headings of a [`comparison`].
 pub const COMPARISON_COLUMNS: [&str; 4] = ["Protocol", "A leader’s period", "Who leads next", "In practice"];
@@ -25,35 +24,16 @@ pub fn instructions(step: &LessonStep) -> String {
     parts.join(" ")
 }
 
-/// The topics that each step of a lesson declares. [`LessonStep`] cannot hold them, because it is a released type.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DeclaredTopics(Vec<Topics>);
-
-impl DeclaredTopics {
-    /// Reads the topics from the file of a valid lesson. Returns `None` if no step declares any.
-    pub fn of(lesson: &Value) -> Option<DeclaredTopics> {
-        let steps = lesson["steps"].as_array()?;
-        let of_step = |step: &Value| {
-            let declared = step["topics"].as_array().map_or(&[][..], Vec::as_slice);
-            let is_declared = |name: &str| declared.iter().any(|topic| topic == name);
-            NAMES.into_iter().filter(|(name, _)| is_declared(name)).map(|(_, topic)| topic).collect()
-        };
-        let has_declaration = steps.iter().any(|step| step.get("topics").is_some());
-        has_declaration.then(|| DeclaredTopics(steps.iter().map(of_step).collect()))
-    }
+fn topics(step: &LessonStep) -> Topics {
+    let declared = step.topics.as_deref().unwrap_or_default();
+    NAMES.into_iter().filter(|(name, _)| declared.contains(name)).map(|(_, topic)| topic).collect()
 }
 
 /// Returns the stage's level of detail in the step with this index. Without a declaration, it guesses the topics.
-pub fn detail(
-    lesson: &Lesson,
-    declared: Option<&DeclaredTopics>,
-    index: usize,
-    player: &Player,
-    view: &View,
-) -> Detail {
-    if let Some(DeclaredTopics(steps)) = declared {
-        let taught = steps.iter().take(index + 1).copied().fold(Topics::NONE, Topics::union);
-        return player.step_detail(view, steps.get(index).copied().unwrap_or_default(), taught);
+pub fn detail(lesson: &Lesson, index: usize, player: &Player, view: &View) -> Detail {
+    if lesson.steps.iter().any(|step| step.topics.is_some()) {
+        let taught = lesson.steps.iter().take(index + 1).map(topics).fold(Topics::NONE, Topics::union);
+        return player.step_detail(view, lesson.steps.get(index).map(topics).unwrap_or_default(), taught);
     }
     // A hint can name a message, and the learner must then be able to find it.
     let with_hints = |step: &LessonStep| format!("{} {} ", instructions(step), step.help.hints.join(" "));

@@ -41,7 +41,7 @@ fn check(moment: &Moment<'_>) -> Checked {
     ensure!(view.story.gst == gst, "the timeline has GST at {:?}, and the header {timing:?}", view.story.gst);
     let safe = matches!(Outlook::of(world, timing), Some(Outlook::Safe | Outlook::SafeWithoutProgress));
     ensure!(!safe || world.scenario().protocol.id != "floodset" && view.broken.is_none(), "it is not safe");
-    for claim in view.headline.account.claims() {
+    for claim in view.headline.summary.claims() {
         if let Claim::Network(claim @ (NetworkClaim::Bounded { .. } | NetworkClaim::Stabilized { .. })) = claim {
             network::check(claim, moment).map_err(|why| format!("{claim:?}: {why}"))?;
         }
@@ -227,7 +227,7 @@ fn an_election_is_not_interrupted_by_the_offer_of_an_unstable_network() {
     let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     let offered = |session: &mut Session| {
-        view(session).headline.account.suggestions.iter().any(|suggestion| suggestion.disturbs_network())
+        view(session).headline.summary.suggestions.iter().any(|suggestion| suggestion.disturbs_network())
     };
     assert!(offered(&mut session));
     assert!(session.perform(Verb::Crash { node: NodeId(2) }));

@@ -7,6 +7,7 @@
 //! 1 µs lets the step open between them. Otherwise the step opens one event late, which `late_by` reports.
 
 use super::LessonStepError;
+use consensus_engine::scenario::Verb;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, World};

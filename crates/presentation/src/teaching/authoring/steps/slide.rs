@@ -9,7 +9,7 @@
 use super::{SlideError, words};
 use crate::teaching::authoring::files::{Fields, SlideFile, StopFile};
 use consensus_engine::learning::deck::{Narration, Run};
-use consensus_engine::learning::{DeckEntry, DeckFile};
+use consensus_engine::learning::{Deck, DeckEntry};
 use consensus_engine::scenario::{Recording, RecordingError, Scheduler, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -315,7 +315,7 @@ pub fn beginning_at(slide: &Value, event: u32) -> Result<Value, SlideError> {
 
 /// Returns the run of a deck entry, or `None` if the entry has no run or refers to another file.
 fn run(entry: &Value) -> Option<Run> {
-    let deck = DeckFile::from_json(&json!({ "version": 1, "title": "A", "scenarios": [entry] }).to_string());
+    let deck = Deck::from_json(&json!({ "version": 1, "title": "A", "scenarios": [entry] }).to_string());
     match deck.ok()??.entries.pop()? {
         DeckEntry::Slide(slide) => Some(slide.run),
         DeckEntry::Plain(_) | DeckEntry::File(_) => None,

@@ -4,7 +4,7 @@ use super::{ContentError, TextError, words};
 use crate::teaching::authoring::files::{Fields, LessonFile, PlainFile, SlideFile, StepFile, slides, steps};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::deck::Narration;
-use consensus_engine::learning::{DeckFile, PlainSlide};
+use consensus_engine::learning::{Deck, PlainSlide};
 use serde_json::Value;
 
 /// The maximum number of words in the text of a lesson step.
@@ -228,7 +228,7 @@ pub(crate) fn check_deck(deck: &Value) -> Result<(), ContentError> {
     if slides(deck).is_empty() {
         return Err(ContentError::NoSlides);
     }
-    DeckFile::from_json(&deck.to_string()).map_err(ContentError::Document)?;
+    Deck::from_json(&deck.to_string()).map_err(ContentError::Document)?;
     Ok(())
 }
 
