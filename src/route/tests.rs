@@ -79,7 +79,7 @@ fn sample_layouts() -> Vec<Layout> {
     layouts.push(Layout {
         perspective: Some(node),
         pane: Pane::Compare(Kind::Rule),
-        fault: Some(FaultChoice::Liar),
+        fault: Some(FaultChoice::Byzantine),
         ..base
     });
     layouts.extend(details.map(|details| Layout {

@@ -12,7 +12,7 @@ use consensus_engine::english::pluralize;
 use consensus_engine::scenario::{Recording, bounds, library, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
-use consensus_presentation::collection::Place;
+use consensus_presentation::collection::FileLocation;
 use consensus_presentation::homework;
 use consensus_presentation::position::{address, runs};
 use std::fs::File;
@@ -54,7 +54,7 @@ impl Source {
 pub fn replay(recording: Recording) -> Result<Session> {
     let session = Session::open(recording)?;
     match session.world().ended() {
-        Some(EndReason::Refused(message)) => bail!("{message}"),
+        Some(EndReason::Rejected(message)) => bail!("{message}"),
         _ => Ok(session),
     }
 }
@@ -107,7 +107,7 @@ pub fn read_text(path: &str, max_bytes: usize) -> Result<String> {
 
 /// Reads a file that the collection at `path` refers to. Returns `None` if there is no file at `location`.
 /// The error is a `String`, as the library's `Find` callback requires.
-pub fn read_referenced_file(path: &str, location: &Place) -> Result<Option<String>, String> {
+pub fn read_referenced_file(path: &str, location: &FileLocation) -> Result<Option<String>, String> {
     if location.shipped {
         return Ok(SHIPPED.iter().find(|(path, _)| *path == location.path).map(|(_, text)| (*text).to_owned()));
     }

@@ -21,7 +21,7 @@ mod interval;
 mod searched;
 
 pub use describe::actual;
-pub use interval::{Interval, Stretches};
+pub use interval::{Interval, Intervals};
 
 use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 use consensus_simulation::diagnosis::{diagnose, stall};
@@ -59,7 +59,7 @@ pub fn longest_interval(condition: &Condition, world: &World) -> Option<Interval
     let mut evaluation = Evaluation::before(condition.to_lasting(), world);
     evaluation.observe(world);
     // `to_lasting` made the root a temporal condition, so the root owns the first window.
-    evaluation.windows[0].stretches.longest
+    evaluation.windows[0].intervals.longest
 }
 
 /// Executes events until `condition` holds, or none if it already does. Returns false if the run ends first.
@@ -97,7 +97,7 @@ struct WindowHistory {
     /// The latest value of the inner condition in the window.
     last_held: bool,
     /// The intervals that count towards a `for_ms` duration.
-    stretches: Stretches,
+    intervals: Intervals,
 }
 
 impl WindowHistory {
@@ -168,11 +168,11 @@ impl Evaluation {
     }
 
     /// Returns each part with `for_ms`, and its intervals up to the last call of [`Evaluation::holds`].
-    pub fn stretches(&self) -> impl Iterator<Item = (&Condition, Stretches)> {
+    pub fn intervals(&self) -> impl Iterator<Item = (&Condition, Intervals)> {
         let parts = self.condition.parts().into_iter().filter(|part| is_temporal(part)).zip(&self.windows);
         parts
             .filter(|(part, _)| matches!(part, Condition::Lasting { .. }))
-            .map(|(part, window)| (part, window.stretches))
+            .map(|(part, window)| (part, window.intervals))
     }
 }
 
@@ -248,10 +248,10 @@ impl<'a> Evaluator<'a> {
             Condition::Lasting { condition, held: required_value, for_us, from_us, to_us, .. } => {
                 let window_index = self.advance_to_next_window();
                 let has_required_value = self.evaluate_temporal_operand(condition, !*required_value) == *required_value;
-                let stretches = &mut self.windows[window_index].stretches;
-                stretches.record(self.now, has_required_value, *from_us, *to_us);
-                let has_lasted = stretches.longest.is_some_and(|longest| longest.length_us() >= *for_us);
-                let will_last = self.lasts_forever && stretches.final_length_us(*from_us, *to_us) >= *for_us;
+                let intervals = &mut self.windows[window_index].intervals;
+                intervals.record(self.now, has_required_value, *from_us, *to_us);
+                let has_lasted = intervals.longest.is_some_and(|longest| longest.length_us() >= *for_us);
+                let will_last = self.lasts_forever && intervals.final_length_us(*from_us, *to_us) >= *for_us;
                 has_lasted || will_last
             }
             Condition::Over { time, condition, from_us, to_us } => {
@@ -293,14 +293,12 @@ impl<'a> Evaluator<'a> {
             Condition::Broken(None) => {
                 !world.ledger().is_clean()
                     || !world.timing_breaches().is_empty()
-                    || world.too_many_liars().is_some()
+                    || world.too_many_byzantine().is_some()
                     || world.no_honest_quorum().is_some()
             }
             Condition::Broken(Some(assumption)) => world.ledger().is_broken(*assumption),
             Condition::Possible(value) => searched::possible(world, value).unwrap_or(self.negated),
-            Condition::Number { of: quantity, least: min, most: max } => {
-                (*min..=*max).contains(&self.measure(*quantity))
-            }
+            Condition::Number { of: quantity, min, max } => (*min..=*max).contains(&self.measure(*quantity)),
         }
     }
 

@@ -77,7 +77,7 @@ impl Thumbnail {
 
 fn log_cell(cell: &consensus_views::protocols::logs::Cell) -> Cell {
     // From `Unheard` upwards, an entry meets the commit condition, whether or not this node knows that.
-    Cell { colour: cell.colour, confirmed: cell.look >= EntryStyle::Unheard }
+    Cell { colour: cell.colour, confirmed: cell.style >= EntryStyle::Unheard }
 }
 
 /// Returns what a node has accepted in a ballot.

@@ -21,7 +21,7 @@ pub enum ScriptError {
     /// A step fires a timer that the protocol does not declare.
     #[error("The protocol has no timer {timer}.")]
     UnknownTimer { timer: String },
-    /// The simulation rejected a step. `reason` is the text of its `EndReason::Refused`.
+    /// The simulation rejected a step. `reason` is the text of its `EndReason::Rejected`.
     #[error("{reason}")]
     StepRejected { reason: String },
     /// The simulation stopped for a reason other than a rejected step.

@@ -241,7 +241,7 @@ impl Player {
         step_while(world, |world| world.events() < target_events || is_under_way(world) || is_busy(world));
         match world.ended() {
             None => Ok(()),
-            Some(EndReason::Refused(reason)) => Err(ScriptError::StepRejected { reason: reason.clone() }),
+            Some(EndReason::Rejected(reason)) => Err(ScriptError::StepRejected { reason: reason.clone() }),
             Some(_) => Err(ScriptError::EndedEarly),
         }
     }

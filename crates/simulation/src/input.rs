@@ -17,7 +17,7 @@ pub enum InputError {
     Unreadable(String),
     /// The input can be read, but what it asks for cannot be done.
     #[error("{0}")]
-    Refused(String),
+    Rejected(String),
 }
 
 impl From<InputError> for String {

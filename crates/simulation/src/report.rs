@@ -258,7 +258,7 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
         by: broken.by.clone(),
     });
     let late = overdue_message_assumption(world);
-    let byzantine = world.too_many_liars().map(|excess| AssumptionReport {
+    let byzantine = world.too_many_byzantine().map(|excess| AssumptionReport {
         broken: excess.in_report,
         at_ms: excess.at_us / 1000,
         by: excess.by,

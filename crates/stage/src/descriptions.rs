@@ -37,7 +37,7 @@ pub fn entry(cell: &Cell, node: NodeId, overview: &Overview, protocol: &AnyProto
     } else {
         format!("A no-op is at {location}: an entry without a command, which a new {} adds.", protocol.leader_word())
     };
-    let status = match cell.look {
+    let status = match cell.style {
         _ if cell.differs => "Another node has committed a different command there.".to_owned(),
         EntryStyle::Confirmed => format!("It is committed, and {node} knows that."),
         EntryStyle::Unheard if overview.is_only_chosen(cell) => {

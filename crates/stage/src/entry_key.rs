@@ -19,7 +19,7 @@ pub const REPLACED: &str = "will be replaced";
 pub enum TileStyle {
     Committed,
     /// Committed, although this node does not know that.
-    NotTold,
+    Unheard,
     /// Chosen, although no node knows that. It looks uncommitted unless the text is about chosen entries.
     Chosen,
     Uncommitted,
@@ -29,9 +29,9 @@ pub enum TileStyle {
 impl TileStyle {
     pub fn of(cell: &Cell, overview: Option<&Overview>, detail: Detail) -> TileStyle {
         let is_only_chosen = overview.is_some_and(|overview| overview.is_only_chosen(cell));
-        match cell.look {
+        match cell.style {
             EntryStyle::Confirmed => TileStyle::Committed,
-            EntryStyle::Unheard if !is_only_chosen => TileStyle::NotTold,
+            EntryStyle::Unheard if !is_only_chosen => TileStyle::Unheard,
             EntryStyle::Unheard if detail.shows(Topic::Chosen) => TileStyle::Chosen,
             EntryStyle::Unheard | EntryStyle::Waiting => TileStyle::Uncommitted,
             EntryStyle::Replaced => TileStyle::Replaced,
@@ -42,7 +42,7 @@ impl TileStyle {
     pub fn label(self) -> &'static str {
         match self {
             TileStyle::Committed => "committed",
-            TileStyle::NotTold => "not told yet",
+            TileStyle::Unheard => "not told yet",
             TileStyle::Chosen => "chosen, not committed yet",
             TileStyle::Uncommitted => "not committed",
             TileStyle::Replaced => REPLACED,

@@ -34,7 +34,7 @@ pub struct Inboxes {
     /// Whether waiting messages are expected in this run. Message paths then leave space even for empty inboxes.
     pub expected: bool,
     /// Whether a beat (one narrated step of the run) is being shown.
-    pub told: bool,
+    pub is_narrated: bool,
     /// Whether a lesson asks what the moving messages will do.
     pub(crate) asked: bool,
     /// In a beat that shows replies: the requesting node, its number of supporters, and the quorum size.
@@ -52,7 +52,7 @@ pub struct Inboxes {
 impl Inboxes {
     /// Returns whether a beat (one narrated step of the run) is being shown.
     pub(crate) fn is_narrating(&self) -> bool {
-        self.told
+        self.is_narrated
     }
 
     /// Returns whether a lesson asks what the moving messages will do.
@@ -63,7 +63,7 @@ impl Inboxes {
     /// Returns whether the inboxes are moved away from their nodes, so that the paths of the messages under discussion
     /// can reach the nodes.
     pub(crate) fn are_detached(&self) -> bool {
-        (self.told || self.asked) && !self.by_hand
+        (self.is_narrated || self.asked) && !self.by_hand
     }
 
     /// Returns the messages that wait for a node, the oldest first.

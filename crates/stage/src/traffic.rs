@@ -177,11 +177,11 @@ pub struct Traffic {
 
 impl Traffic {
     /// Returns the messages of a scene. A single node's perspective has none.
-    pub fn of(scene: &Scene<'_>, telling: FrameState<'_>) -> Traffic {
+    pub fn of(scene: &Scene<'_>, frame_state: FrameState<'_>) -> Traffic {
         let mut traffic = Traffic {
             selected: scene.message,
-            pointed: telling.pointed,
-            still: !telling.playing,
+            pointed: frame_state.pointed,
+            still: !frame_state.playing,
             ..Traffic::default()
         };
         if scene.perspective.is_some() {
@@ -189,18 +189,18 @@ impl Traffic {
         }
         let world = scene.session.world();
         let names = Names::new(scene.values);
-        let mut moving = traffic.fill_inboxes(scene, telling, &names);
-        match telling.beat {
-            Some(beat) => traffic.add_beat(world, beat, telling, &names),
+        let mut moving = traffic.fill_inboxes(scene, frame_state, &names);
+        match frame_state.beat {
+            Some(beat) => traffic.add_beat(world, beat, frame_state, &names),
             None => {
-                traffic.emphasise_one_receiver(scene, telling, &mut moving, &names);
-                traffic.add_in_flight(scene, &moving, telling, &names);
+                traffic.emphasise_one_receiver(scene, frame_state, &mut moving, &names);
+                traffic.add_in_flight(scene, &moving, frame_state, &names);
                 traffic.add_captions(scene, &moving);
-                traffic.add_blocked(scene, telling);
+                traffic.add_blocked(scene, frame_state);
                 traffic.add_requests(scene);
                 traffic.add_replies(scene, &names);
                 // During a question, a cross would seem to predict the loss of a message on its lane.
-                if telling.is_on_page && !scene.question {
+                if frame_state.is_on_page && !scene.question {
                     traffic.add_dropped(scene);
                 }
                 traffic.links = links(world);
@@ -533,7 +533,7 @@ fn empty_inboxes(world: &World, frame: FrameState<'_>) -> Inboxes {
     let network = world.network();
     let scripted = world.scripted() && world.interventions().is_empty();
     let by_hand = network.manual() && !network.adversarial() && !scripted;
-    Inboxes { by_hand, expected: network.manual(), told: frame.beat.is_some(), ..Inboxes::default() }
+    Inboxes { by_hand, expected: network.manual(), is_narrated: frame.beat.is_some(), ..Inboxes::default() }
 }
 
 /// Adds to `sign` what the message votes for, except in an exported figure.
@@ -554,7 +554,7 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
     let shown = scene.shown;
     let is_reliable = world.network().is_fully_connected() && world.network().config().loss_ppm == 0;
     // Playback speeds up while messages are late.
-    let speedup = if is_reliable { 1.0 } else { network::least_pace(world).max(1.0) };
+    let speedup = if is_reliable { 1.0 } else { network::min_pace(world).max(1.0) };
     let visible_us = loss_visible_us(scene) * speedup;
     let searched = if is_reliable { 0 } else { BLOCKED_SEARCH_LIMIT };
     let with_age = move |id: usize| {

@@ -8,8 +8,8 @@ use crate::signs::Glyph;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_views::english;
 use consensus_views::perspective::LastSeen;
-use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::{Holders, Line, Logs};
+use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::state::cluster::{Cluster, Node, Status};
 use consensus_views::state::violation::BrokenGuarantee;
@@ -29,7 +29,7 @@ pub const NO_MESSAGE_PASSES: &str = "no message passes";
 pub(crate) const EXCEPT_FOR_CLIENTS: &str = ", but clients reach both sides";
 /// The caption of a replicated log. It is phrased as a goal, because the run may be about to violate it.
 pub const CAPTION: &str = "Goal: total order broadcast";
-pub(crate) const CAPTION_WITH_LIARS: &str = "Goal: one order on every honest node (total order broadcast)";
+pub(crate) const CAPTION_WITH_TWINS: &str = "Goal: one order on every honest node (total order broadcast)";
 /// Explains the frames around the rows in a run with a Byzantine node.
 pub(crate) const AUDIENCE: &str = "A frame: one Byzantine copy, and the nodes that hear it";
 pub const CONSENSUS: &str = "Goal: one value on every node (consensus)";
@@ -65,7 +65,7 @@ pub(crate) const INDEX: &str = "index";
 pub(crate) const LATE: &str = "late";
 
 /// Returns the meaning of a log entry's style, given its CSS class.
-pub fn look(class: &str) -> &'static str {
+pub fn style(class: &str) -> &'static str {
     KEY.iter().find(|(candidate, ..)| *candidate == class).map_or(REPLACED, |(_, meaning, _)| meaning)
 }
 
@@ -86,7 +86,7 @@ pub fn is_of_client(name: &str) -> bool {
 pub fn confirmed(broken: &BrokenGuarantee, node: NodeId) -> Option<(String, String)> {
     let disagreement = broken.disagreement.as_ref()?;
     let index = disagreement.sides.iter().position(|(side, _)| *side == node)?;
-    let detail = match (index, disagreement.told) {
+    let detail = match (index, disagreement.was_answered) {
         (0, true) => "and told the client".to_owned(),
         (0, false) => String::new(),
         _ => format!("{} later", english::short_seconds(disagreement.later)),
@@ -96,13 +96,13 @@ pub fn confirmed(broken: &BrokenGuarantee, node: NodeId) -> Option<(String, Stri
 
 /// Returns the text that precedes the statement of a violated property. Too many Byzantine nodes break the assumptions
 /// of every protocol.
-pub fn promise(broken: &BrokenGuarantee, has_too_many_liars: bool) -> &'static str {
-    if broken.outside.is_some() || has_too_many_liars { HOLDS_IN_MODEL } else { SHOULD_HOLD }
+pub fn promise(broken: &BrokenGuarantee, has_too_many_byzantine: bool) -> &'static str {
+    if broken.outside.is_some() || has_too_many_byzantine { HOLDS_IN_MODEL } else { SHOULD_HOLD }
 }
 
 /// Returns the heading for a violated property, its statement, and its source.
-pub fn broken(broken: &BrokenGuarantee, faces: Option<&TwinStates>) -> [String; 3] {
-    let promise = promise(broken, faces.is_some_and(|faces| faces.are_too_many));
+pub fn broken(broken: &BrokenGuarantee, twins: Option<&TwinStates>) -> [String; 3] {
+    let promise = promise(broken, twins.is_some_and(|twins| twins.are_too_many));
     [
         format!("{BROKEN}: {}", consensus_narration::details::words::guarantee(broken.name)),
         format!("{promise}{}.", broken.says),
@@ -332,8 +332,8 @@ pub fn list(node: NodeId) -> String {
 }
 
 /// Names copy 0 or 1 of a Byzantine node.
-pub fn face(face: usize) -> String {
-    format!("copy {}", face + 1)
+pub fn twin(twin: usize) -> String {
+    format!("copy {}", twin + 1)
 }
 
 /// Names the log of a Byzantine node's second copy, for screen readers.
@@ -345,8 +345,8 @@ pub fn second_list(node: NodeId) -> String {
 pub fn hears(heard: Option<usize>, short: bool) -> String {
     match heard {
         None => "Byzantine".to_owned(),
-        Some(heard) if short => face(heard),
-        Some(heard) => format!("hears {}", face(heard)),
+        Some(heard) if short => twin(heard),
+        Some(heard) => format!("hears {}", twin(heard)),
     }
 }
 

@@ -13,10 +13,10 @@ mod replay;
 use crate::network::words::lapse_label;
 use crate::state::violation::BrokenGuarantee;
 use crate::state::{origin, safety};
-use consensus_engine::properties::Assumption::{self, CrashStop, DeltaIsTold, WithinItsRound};
+use consensus_engine::properties::Assumption::{self, CrashStop, DeltaIsKnown, WithinItsRound};
 use consensus_engine::properties::{Property, Status};
 use consensus_engine::scenario::Recording;
-use consensus_engine::simulation::{TimingBreach, TooManyLiars, World};
+use consensus_engine::simulation::{TimingBreach, TooManyByzantine, World};
 use std::cell::{LazyCell, OnceCell};
 
 /// A cause of a violation.
@@ -25,7 +25,7 @@ pub enum Culprit {
     /// The variant leaves out this rule.
     MissingRule(&'static str),
     /// The run has more Byzantine nodes than the protocol tolerates.
-    Liars(TooManyLiars),
+    Byzantine(TooManyByzantine),
     /// The run breaks an assumption that a violated property depends on. The string names the fault.
     Broken(Assumption, String),
     /// A variant makes no progress under timing settings that also stall the correct protocol.
@@ -52,14 +52,14 @@ impl Culprit {
     }
 
     /// Returns the missing rule, if `event` has broken the guarantee that the page shows and the rule is a cause.
-    pub fn rule_behind(world: &World, event: u32) -> Option<&'static str> {
+    pub fn rule_that_causes(world: &World, event: u32) -> Option<&'static str> {
         let rule = origin::missing_rule(world.scenario())?;
         if BrokenGuarantee::of(world)?.event != event {
             return None;
         }
         // The FLP scheduler would have to plan each replay anew, so name the rule only if there is no other suspect.
         if world.network().adversarial() {
-            return (world.ledger().broken().is_empty() && world.too_many_liars().is_none()).then_some(rule);
+            return (world.ledger().broken().is_empty() && world.too_many_byzantine().is_none()).then_some(rule);
         }
         Culprit::all(world).contains(&Culprit::MissingRule(rule)).then_some(rule)
     }
@@ -68,7 +68,7 @@ impl Culprit {
     pub fn assumption(&self) -> Option<&'static str> {
         match self {
             Culprit::MissingRule(_) => None,
-            Culprit::Liars(liars) => Some(liars.sentence),
+            Culprit::Byzantine(byzantine) => Some(byzantine.sentence),
             Culprit::Broken(assumption, _) => Some(assumption.sentence()),
             Culprit::Timing(breach) => Some(breach.assumption.sentence()),
         }
@@ -78,7 +78,7 @@ impl Culprit {
     pub fn notice(&self) -> String {
         let run = match self {
             Culprit::MissingRule(rule) => format!("of a variant that skips a rule. The correct rule is: {rule}"),
-            Culprit::Liars(liars) => format!("in which {} ({})", liars.breach, liars.by),
+            Culprit::Byzantine(byzantine) => format!("in which {} ({})", byzantine.breach, byzantine.by),
             Culprit::Broken(assumption, by) => format!("that breaks the assumption “{}” ({by})", assumption.name()),
             Culprit::Timing(TimingBreach { assumption, why, .. }) => {
                 format!("in which {} ({why}); the correct protocol does no better", assumption.breach())
@@ -176,7 +176,7 @@ impl Investigation<'_> {
 fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
     let mut suspects = Vec::new();
     suspects.extend(origin::missing_rule(world.scenario()).map(Culprit::MissingRule));
-    suspects.extend(world.too_many_liars().map(Culprit::Liars));
+    suspects.extend(world.too_many_byzantine().map(Culprit::Byzantine));
 
     // The simulation does not record every fault that suspends the timing bounds.
     let first_breach = LazyCell::new(|| safety::first_breach(world));
@@ -188,7 +188,7 @@ fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
     // The broad assumptions come last, because they subsume others: any timing fault breaks synchrony and can make a
     // message late, and losing a disk involves a restart.
     // In order, they say that the network is synchronous, that no node restarts, and that no message misses its round.
-    let broad = [DeltaIsTold, CrashStop, WithinItsRound];
+    let broad = [DeltaIsKnown, CrashStop, WithinItsRound];
     let specific = Assumption::names().map(|(assumption, _)| assumption).filter(|other| !broad.contains(other));
     for assumption in specific.chain(broad) {
         let is_relevant = properties.iter().any(|property| depends_on(world, property, assumption));

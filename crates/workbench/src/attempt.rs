@@ -144,7 +144,7 @@ impl Attempt {
         match world.ended()? {
             EndReason::Unmet(_) => Some(self.new_finding(GOAL, unmet_goal(world)?)),
             // Report only the reason, because the index of the step means nothing to a student.
-            EndReason::Refused(_) => {
+            EndReason::Rejected(_) => {
                 Some(self.new_finding(SCRIPT, format!("The run cannot go on: {}", world.failed_step()?.reason)))
             }
             _ => None,

@@ -216,7 +216,7 @@ fn protocol_results(
 ) -> Html {
     let trial = square.trial(cell.protocol);
     let cx = cx.clone();
-    let curves = results.iter().flat_map(|results| &results.runs).map(|run| curve_path(&run.curve, cell.most()));
+    let curves = results.iter().flat_map(|results| &results.runs).map(|run| curve_path(&run.curve, cell.max()));
     html! {
         <li id={format!("runs-{}", cell.protocol.id)}>
             { plot(trial, html! { <path class="seeds" d={curves.collect::<String>()} /> }) }

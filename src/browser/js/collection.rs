@@ -3,13 +3,13 @@
 
 use super::read_text_or_json;
 use crate::browser::platform::files;
-use consensus_presentation::collection::Place;
+use consensus_presentation::collection::FileLocation;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
 /// Calls `find(path, shipped)` for one candidate location, and returns the file's text, or `None` if the callback
 /// returns `undefined`. `shipped` says whether the path refers to one of the playground's built-in files.
-pub(super) fn load_file(find: &Function, location: &Place) -> Result<Option<String>, String> {
+pub(super) fn load_file(find: &Function, location: &FileLocation) -> Result<Option<String>, String> {
     let path = location.path.as_str();
     let content = match find.call2(&JsValue::NULL, &path.into(), &location.shipped.into()) {
         Ok(content) => content,

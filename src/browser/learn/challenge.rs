@@ -3,7 +3,7 @@
 //! A challenge asks the learner to steer a run to a goal, or to *claim* that the goal is impossible and give a reason.
 //! A *handout* is a challenge given as homework. It contains no solution, so the page cannot judge such a claim.
 //!
-//! A claim goes through three states of the [`Attempt`]. First `why` is `Why::Owed`, and the header asks for a reason.
+//! A claim goes through three states of the [`Attempt`]. First `why` is `Why::Pending`, and the header asks for a reason.
 //! Once the reason suffices, `claimed` is set while the model checker verifies the claim. Finally `grade` has the
 //! verdict. For a claim as for a run, `solved` holds the link to hand in.
 
@@ -190,7 +190,7 @@ fn secondary_buttons(
     let rewind = cx.on_with(attempt.clone(), |cx, attempt| back_to_last_chance(cx, &attempt));
     let claim_note = if challenge.handout { homework_words::CLAIM_NOTE } else { words::CLAIM_NOTE };
     // A new claim has no reason yet.
-    let claim = reason_handler(cx, attempt).reform(|_: MouseEvent| Why::Owed);
+    let claim = reason_handler(cx, attempt).reform(|_: MouseEvent| Why::Pending);
 
     html! {
         <div class="aids">
@@ -231,7 +231,7 @@ fn progress_and_limits(run: &Run, attempt: &Attempt, by_hand: bool, is_dead_end:
                     <span>{ time(run) }</span>
                 }
                 for counter in counters {
-                    <span>{ words::counter(counter.name, counter.used, counter.most) }</span>
+                    <span>{ words::counter(counter.name, counter.used, counter.max) }</span>
                 }
                 if let Some(late) = challenge.limits.late_us {
                     <span>{ words::late(late) }</span>
@@ -333,7 +333,7 @@ fn reason_form(cx: &AppContext, library: &CourseState, attempt: &Attempt) -> Htm
     let reply = match attempt.why {
         Why::Chosen(index) => reasons.get(index).map_or("", |reason| &reason.reveal),
         Why::Written(_) => words::WHY_TOO_SHORT,
-        Why::NoClaim | Why::Owed => "",
+        Why::NoClaim | Why::Pending => "",
     };
     html! {
         <section class="headline lesson challenge" aria-label={words::CHALLENGE}>

@@ -1,5 +1,5 @@
 //! The navigation bar of a slide deck, and helpers that put a slide's title into the headline above its run.
-//! A [`Place`] identifies one slide of a deck, and a *beat* is one narrated step of a run.
+//! A [`SlideLocation`] identifies one slide of a deck, and a *beat* is one narrated step of a run.
 
 use super::actions::deck::{Direction, adjacent_slide, leave_deck, open_deck, show_slide};
 use crate::browser::library::state::CourseState;
@@ -8,7 +8,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::run::Run;
 use consensus_narration::headline::Headline;
 use consensus_player::player::Player;
-use consensus_presentation::deck::{Deck, Place, shows_own_words, under_title};
+use consensus_presentation::deck::{Deck, SlideLocation, shows_own_words, under_title};
 use consensus_presentation::deck::{Entry, words};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -37,8 +37,8 @@ pub fn headline(run: &Run, state: &ScreenState) -> Rc<Headline> {
 }
 
 /// Renders the navigation bar: the deck's title, the slide number, and the Previous, Next and Close buttons.
-pub fn navigation_bar(cx: &AppContext, state: &ScreenState, library: &CourseState, location: &Place) -> Html {
-    let slide_button = |label: &'static str, symbol: &'static str, target: Option<Place>| {
+pub fn navigation_bar(cx: &AppContext, state: &ScreenState, library: &CourseState, location: &SlideLocation) -> Html {
+    let slide_button = |label: &'static str, symbol: &'static str, target: Option<SlideLocation>| {
         let disabled = target.is_none();
         let onclick = cx.on_with(target, |cx, target| {
             if let Some(slide) = target {
@@ -62,7 +62,7 @@ pub fn navigation_bar(cx: &AppContext, state: &ScreenState, library: &CourseStat
             }
             { slide_button(words::PREVIOUS, "‹", adjacent_slide(library, location, Direction::Back, Entry::Beginning)) }
             <span aria-live="polite">
-                { words::place(location.slide, location.deck.slides.len()) }
+                { words::counter(location.slide, location.deck.slides.len()) }
                 // Announce a text-only slide here. The page's live region announces slides with a run.
                 if let Some(slide) = location.plain() {
                     <span class="hidden" lang={location.deck.language.clone()}>

@@ -11,7 +11,7 @@ use crate::browser::widgets::glossary::Explained;
 use consensus_player::player::Player;
 use consensus_player::view::View;
 use consensus_presentation::learning::help::{Move, Offer, moves};
-use consensus_presentation::learning::refusal::refusal;
+use consensus_presentation::learning::rejection;
 use consensus_presentation::learning::words;
 use yew::prelude::*;
 
@@ -48,7 +48,7 @@ pub fn use_notes(run: &Run, activity: Option<&Activity>, view: &View) -> Notes {
     let notes = use_memo((activity, tasks_done, intervention_count, check_key), |(activity, tasks_done, ..)| {
         let Some(activity) = activity else { return Notes::default() };
         let dead_end = activity.dead_end(run.world(), tasks_done);
-        Notes { dead_end, rejection: refusal(run.session()) }
+        Notes { dead_end, rejection: rejection::describe(run.session()) }
     });
     (*notes).clone()
 }

@@ -171,7 +171,7 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     html! {
         <>
             <p class="where">
-                <span>{ words::place(index, total) }</span>
+                <span>{ words::counter(index, total) }</span>
                 { id_line(&cx, sheet.student.as_ref()) }
             </p>
             <h1 ref={heading.clone()} tabindex="-1">

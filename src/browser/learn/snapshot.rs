@@ -39,7 +39,7 @@ use std::rc::Rc;
 
 /// The content of a snapshot.
 #[derive(Serialize, Deserialize)]
-struct Place {
+struct Snapshot {
     /// The URL of the screen, with its run and layout. Unlike a lesson's usual URL, it always includes the run.
     address: String,
     /// The lesson step that is open, or from which the current practice question was opened.
@@ -102,7 +102,7 @@ pub fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
         }
         _ => None,
     };
-    let snapshot = Place {
+    let snapshot = Snapshot {
         address: route.print(&Context::default()),
         step: match &state.screen {
             Screen::Practice(drill) => drill.lesson.as_ref().map(|(_, step)| *step),
@@ -124,7 +124,7 @@ pub fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
 
 /// Restores a snapshot in an iframe, paused. The iframe must already show the same embedded item.
 pub fn restore_snapshot(cx: &AppContext, text: &str) -> Result<(), ActionError> {
-    let snapshot: Place = serde_json::from_str(text).map_err(ActionError::Snapshot)?;
+    let snapshot: Snapshot = serde_json::from_str(text).map_err(ActionError::Snapshot)?;
     let (route, _) = Route::parse(&snapshot.address);
     if let Some(planning) = route.run.as_ref().and_then(|link| plan_link(cx, link, |_| {})) {
         let text = text.to_owned();
@@ -185,7 +185,7 @@ fn restore_screen(
 /// Applies a snapshot to the screen that was just opened from its URL. Ignores a snapshot that is
 /// malformed, or whose lesson step now has a different scenario.
 pub fn restore_progress(cx: &AppContext, text: &str) {
-    let Ok(snapshot) = serde_json::from_str::<Place>(text) else { return };
+    let Ok(snapshot) = serde_json::from_str::<Snapshot>(text) else { return };
     let (route, _) = Route::parse(&snapshot.address);
     let state = cx.get::<ScreenState>();
     if route.destination != state.screen.destination() {
@@ -214,7 +214,7 @@ pub fn restore_progress(cx: &AppContext, text: &str) {
 }
 
 /// Restores the answers to a practice question, a practice set or a challenge.
-fn restore_answers(cx: &AppContext, snapshot: &Place) {
+fn restore_answers(cx: &AppContext, snapshot: &Snapshot) {
     cx.update(|learn: &mut LearnState| {
         learn.practice_answer.clone_from(&snapshot.practice_answer);
         learn.is_sheet_foreign &= !snapshot.is_own_sheet;
@@ -233,7 +233,7 @@ fn restore_answers(cx: &AppContext, snapshot: &Place) {
 }
 
 /// Restores the speed and the beat. In a lesson or a challenge, the speed is only a temporary override.
-fn restore_playback(cx: &AppContext, snapshot: &Place) {
+fn restore_playback(cx: &AppContext, snapshot: &Snapshot) {
     let select_speed =
         if cx.get::<ScreenState>().activity().is_some() { Player::set_temporary_speed } else { Player::set_speed };
     if let Some(speed) = snapshot.speed {
@@ -245,7 +245,7 @@ fn restore_playback(cx: &AppContext, snapshot: &Place) {
 }
 
 /// Opens a lesson step with the saved answer, feedback and hints.
-fn restore_step(cx: &AppContext, lesson: &Rc<Lesson>, step: usize, snapshot: &Place) -> Result<(), ActionError> {
+fn restore_step(cx: &AppContext, lesson: &Rc<Lesson>, step: usize, snapshot: &Snapshot) -> Result<(), ActionError> {
     set_step(cx, lesson.clone(), step.min(pages(lesson) - 1))?;
     let Some(opened) = cx.get::<ScreenState>().lesson().cloned() else { return Ok(()) };
     let progress = LessonProgress {

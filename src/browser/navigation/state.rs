@@ -13,7 +13,7 @@ use consensus_engine::scenario::Recording;
 use consensus_player::clients::history_file::JudgedHistory;
 use consensus_player::player::Player;
 use consensus_player::view::View;
-use consensus_presentation::deck::Place;
+use consensus_presentation::deck::SlideLocation;
 use consensus_presentation::homework::{Sheet, Source};
 use consensus_presentation::learning::course::Attempt;
 use consensus_presentation::learning::subject;
@@ -78,7 +78,7 @@ pub enum Screen {
     /// The lesson or the challenge that the visitor is working on.
     Activity(Activity),
     /// One slide of a deck.
-    Slide(Place),
+    Slide(SlideLocation),
     /// The workbench, with the key of its exercise.
     Workbench(String),
     Practice(Drill),

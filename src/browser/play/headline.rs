@@ -77,7 +77,7 @@ pub struct HeadlineProps {
 /// Renders the button that delivers all waiting messages, if delivery is manual (`by_hand`) and that is allowed.
 pub fn deliver_all_button(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
     // `Settle` is the scenario step that delivers the waiting messages. A challenge may forbid it.
-    let allowed = run.refuses(&RunAction::Step(Verb::Settle)).is_none();
+    let allowed = run.rejection(&RunAction::Step(Verb::Settle)).is_none();
     let cx = cx.clone();
     let onclick = ignore_double_click(move || perform(&cx, Verb::Settle));
     html! {
@@ -106,8 +106,8 @@ pub fn Headline(props: &HeadlineProps) -> Html {
     let run = use_run();
     let controls = &Controls::of(run.world(), &run.view.headline);
     let has_violation = headline.broken.is_some();
-    let is_told_by_hand = run.tells_story() && !has_violation && !props.has_captions;
-    let has_suggestions = props.suggests_actions && !is_told_by_hand;
+    let is_played_by_hand = run.is_story() && !has_violation && !props.has_captions;
+    let has_suggestions = props.suggests_actions && !is_played_by_hand;
     let suggestions = if has_suggestions { suggestion_buttons(&cx, &run, controls) } else { Vec::new() };
     let byzantine_tool = byzantine_tool(&cx, &run);
     // An embed links to its run in the full page. The link is not updated during playback.
@@ -131,15 +131,15 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             { field.clone() }
             <div class="try">
                 <>{ for suggestions }</>
-                if is_told_by_hand {
+                if is_played_by_hand {
                     { controls::take_over::buttons(&cx, &run) }
                 } else {
                     { deliver_all_button(&cx, &run, *by_hand) }
                 }
-                if is_told_by_hand && !run.world().network().is_fully_connected() {
+                if is_played_by_hand && !run.world().network().is_fully_connected() {
                     { controls::take_over::heal_button(&cx) }
                 }
-                if !embed && !is_told_by_hand {
+                if !embed && !is_played_by_hand {
                     { repair(&cx, controls) }
                     if let Some(button) = byzantine_tool && offers_byzantine_tool {
                         <p class="tools">{ button }</p>

@@ -33,7 +33,7 @@ use consensus_stage::links::Links;
 use consensus_stage::log_labels::LogLabels;
 use consensus_views::labels;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
-use consensus_views::protocols::faces::TwinStates;
+use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -155,12 +155,7 @@ fn navigate_results(page: &NodeRef, event: &KeyboardEvent) {
 fn build_index(course: Option<&Course>, sections: Option<&Value>) -> Index {
     let mut index = Index::new();
     for feature in features() {
-        index.add_place(
-            feature.title,
-            feature.description,
-            feature.keywords,
-            &feature.route.print(&Context::default()),
-        );
+        index.add_page(feature.title, feature.description, feature.keywords, &feature.route.print(&Context::default()));
     }
     for exercise in &CATALOGUE.exercises {
         let address = Route::from(Destination::Workbench(exercise.id.clone())).print(&Context::default());

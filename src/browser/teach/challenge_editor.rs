@@ -215,7 +215,7 @@ fn moves(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario) -
         }
     };
     let limit = field::optional_number(
-        words::MOST_MOVES,
+        words::MAX_MOVES,
         NumberFormat::whole(1, challenge::MAX_MOVE_LIMIT.into()),
         Limits::read(&file.limits).interventions.map(u64::from),
         context.on_value(|draft, max: Option<u64>| challenge::limit_moves(draft, max.map(|max| max as u16))),
@@ -284,17 +284,16 @@ fn texts(context: &EditContext<'_>, file: &ChallengeFile, hint_fields: usize) ->
         });
         let text = hints.get(index).cloned();
         let field =
-            typed_field(&words::hint(index, text.is_some()), text.unwrap_or_default(), words::HINT.most, on_input);
+            typed_field(&words::hint(index, text.is_some()), text.unwrap_or_default(), words::HINT.max, on_input);
         html! { <div key={index}>{ field }</div> }
     };
-    let rule =
-        |index: usize| text_field(context.key, &words::rule(index), &format!("/rules/{index}"), words::HINT.most);
+    let rule = |index: usize| text_field(context.key, &words::rule(index), &format!("/rules/{index}"), words::HINT.max);
     let is_personal = !file.personal.is_null() && file.personal != false;
     let personal = context.on_change(|draft, field| {
         ChallengeFile::edit(&mut draft.file, |file| file.personal = field.checked().then_some(true).into())
     });
     let text_fields =
-        words::TEXTS.iter().map(|text| text_field(context.key, text.label, &format!("/{}", text.field), text.most));
+        words::TEXTS.iter().map(|text| text_field(context.key, text.label, &format!("/{}", text.field), text.max));
     html! {
         <>
             <h2>{ words::WORDS }</h2>

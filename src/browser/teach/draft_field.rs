@@ -40,8 +40,8 @@ pub fn field(key: Key, file: &Value, field: &Field) -> Html {
     let word_count = text.split_whitespace().count();
     html! {
         <div key={field.pointer.clone()} class="step-field">
-            { typed_field(&field.label, text.to_owned(), field.most_characters, on_input) }
-            if let Some(max_words) = field.most_words {
+            { typed_field(&field.label, text.to_owned(), field.max_chars, on_input) }
+            if let Some(max_words) = field.max_words {
                 <small class={if word_count > max_words { "alarm" } else { "soft" }}>
                     { steps::words::word_count(word_count, max_words) }
                 </small>

@@ -41,7 +41,7 @@ pub async fn save() -> Result<(), JavaScriptError> {
 pub async fn save_course(course: &Draft, folder: bool) -> Result<String, JavaScriptError> {
     let json = course.file.to_string();
     // The download must include the built-in files that the course refers to.
-    let locations = names(&course.file).into_iter().flat_map(|name| name.places());
+    let locations = names(&course.file).into_iter().flat_map(|name| name.locations());
     let built_in_paths = locations.filter(|location| location.shipped).map(|location| location.path).collect();
     let module = load_module().await?;
     let saving = module.save_course(course.file_name().trim_end_matches(".json"), &json, built_in_paths, folder);

@@ -13,7 +13,7 @@ use consensus_views::geometry::{Point, Rect};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use test_support::cases::{CYCLE, cases};
-use test_support::visitor::{self, visit, visit_liar};
+use test_support::visitor::{self, visit, visit_byzantine};
 
 /// The indices of a slide's parts among the shapes of its drawing.
 const HEAD: usize = 1;
@@ -136,7 +136,7 @@ fn the_layout_is_stable_in_random_runs() {
     let honest = cases(seeds)
         .map(|case| assert_steady(&visited(|examine| visit(case, examine)), &format!("visitor {}", case.seed)));
     let byzantine =
-        (0..2).map(|seed| assert_steady(&visited(|examine| visit_liar(seed, examine)), &format!("liar {seed}")));
+        (0..2).map(|seed| assert_steady(&visited(|examine| visit_byzantine(seed, examine)), &format!("liar {seed}")));
     assert!(honest.chain(byzantine).sum::<usize>() > 100);
 }
 

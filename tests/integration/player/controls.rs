@@ -185,8 +185,8 @@ fn starting_again_returns_to_the_first_screen_of_every_protocol_and_network() {
         changes::start_changed(&mut player, |scenario| setup::run_of(protocol, model, 4, scenario.seed)).unwrap();
         let first_screen = player.session().recording();
         assert!(!changes::can_start_again(&player), "{} {model:?}", protocol.id);
-        if let Ok(byzantine) = setup::liars::with_lying_leader(player.session())
-            && setup::liars::are_possible(player.session().scenario())
+        if let Ok(byzantine) = setup::byzantine::with_byzantine_leader(player.session())
+            && setup::byzantine::are_possible(player.session().scenario())
         {
             player.revise(byzantine).unwrap();
             assert_eq!(changes::undo_label(&player).unwrap(), "Undo: Byzantine fault");

@@ -253,7 +253,7 @@ fn no_run_of_the_map_contradicts_its_promise() {
             let is_log_without_failover =
                 cell.protocol.problem == Problem::Replication && !cell.protocol.has_failover();
             let is_slow = is_log_without_failover || promise.progress == Liveness::NotPromised;
-            let complete = results.runs.iter().all(|run| !run.finished || run.curve.last() == Some(&cell.most()));
+            let complete = results.runs.iter().all(|run| !run.finished || run.curve.last() == Some(&cell.max()));
             assert!(complete || crash || is_slow || cell.protocol.problem == Problem::Consensus, "{name}");
         }
     }
@@ -288,7 +288,7 @@ fn each_broadcast_has_a_promise_of_its_own() {
 
 #[test]
 fn on_the_map_one_liar_forks_every_log_but_pbft() {
-    let mut map = Map::new(false).with_liar();
+    let mut map = Map::new(false).with_byzantine();
     while map.advance() {}
     assert_eq!(map.cells.len(), 3 * registry::ALL.iter().filter(|protocol| protocol.allows_byzantine_nodes()).count());
     for (cell, results) in &map.cells {
@@ -296,7 +296,7 @@ fn on_the_map_one_liar_forks_every_log_but_pbft() {
         let is_tolerant = cell.protocol.tolerates_byzantine_faults();
         assert_eq!(results.violated() == 0, is_tolerant, "{name}");
         assert!(!is_tolerant || cell.model == Model::Asynchronous || results.stalled() == 0, "{name}");
-        let mut session = Session::try_new(cell.trial(false).with_liar(true).example()).unwrap();
+        let mut session = Session::try_new(cell.trial(false).with_byzantine(true).example()).unwrap();
         session.advance(LIMIT_US);
         assert_eq!(
             (session.world().byzantine_nodes().len(), session.world().monitor().violated().is_none()),

@@ -344,10 +344,10 @@ fn compare_crashes_a_node_of_the_larger_side_even_before_that_has_a_leader() {
 }
 
 /// Returns a run of four nodes in which `liar` turns Byzantine at 1440 ms.
-fn with_byzantine_node(protocol: &str, liar: u8, script: &str) -> Scenario {
+fn with_byzantine_node(protocol: &str, byzantine_node: u8, script: &str) -> Scenario {
     let text = format!(
         r#"{{"version": 1, "protocol": "{protocol}", "nodes": 4, "seed": 113, "stop": {{"at_ms": 60000}},
-        "settings": {{"liars": 1, "first_liar": {liar}, "lie_from_ms": 1440}}, "script": [{script}],
+        "settings": {{"liars": 1, "first_liar": {byzantine_node}, "lie_from_ms": 1440}}, "script": [{script}],
         "network": {{"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "links": "in-order"}},
         "clients": {{"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true}}}}"#
     );
@@ -361,7 +361,10 @@ fn compare_slows_down_a_byzantine_node_only_if_your_run_did() {
         let comparing = compare(Recording::new(with_byzantine_node("pbft", 0, &script)));
         for bar in &comparing.comparison.bars {
             let (_, world) = hits(Recording::new(Scenario::clone(&bar.scenario)), 5_100_000);
-            let is_slow = world.byzantine_nodes().iter().any(|liar| world.network().slowness(liar, liar) > 0);
+            let is_slow = world
+                .byzantine_nodes()
+                .iter()
+                .any(|byzantine_node| world.network().slowness(byzantine_node, byzantine_node) > 0);
             assert_eq!(is_slow, node == 0, "n{node}, {}", bar.scenario.protocol.id);
         }
     }
@@ -389,16 +392,16 @@ fn compare_counts_the_second_twin_as_a_leader() {
 #[test]
 fn a_replay_says_so_if_its_byzantine_node_has_another_role() {
     let leader_at_start = |scenario: &Scenario| leader(&hits(Recording::new(scenario.clone()), 1_440_000).1).unwrap();
-    let liar = leader_at_start(&with_byzantine_node("raft", 0, ""));
+    let byzantine_node = leader_at_start(&with_byzantine_node("raft", 0, ""));
     let mut remarks = BTreeSet::new();
     for seed in 0..8 {
-        let scenario = with_byzantine_node("raft", liar.0, "");
+        let scenario = with_byzantine_node("raft", byzantine_node.0, "");
         let mut player = player_of(&scenario);
         wait(&mut player, 2000);
         changes::start_changed(&mut player, |_| Scenario { seed, ..scenario }).unwrap();
         changes::replay_faults(&mut player).unwrap();
         let remark = changes::unrepeated_faults(&player);
-        assert_eq!(remark.is_none(), leader_at_start(player.session().scenario()) == liar, "seed {seed}");
+        assert_eq!(remark.is_none(), leader_at_start(player.session().scenario()) == byzantine_node, "seed {seed}");
         remarks.extend(remark);
     }
     assert_eq!(Vec::from_iter(remarks), ["Different here: the fault at 1.44 s hits a follower instead of the leader."]);

@@ -325,14 +325,14 @@ fn a_crash_while_sending_is_within_the_model() {
 #[test]
 fn a_leader_becomes_byzantine_although_no_time_passes() {
     let player = &mut blank(opening_of("pbft").session().scenario());
-    player.revise(setup::liars::with_lying_leader(player.session()).unwrap()).unwrap();
+    player.revise(setup::byzantine::with_byzantine_leader(player.session()).unwrap()).unwrap();
     assert!(player.session().world().byzantine_nodes().contains(NodeId(0)));
 
     let player = &mut blank(&setup::opening());
     click(player, node(0), &[TIME_OUT]);
     click_all(player, SETTLE);
-    player.revise(setup::liars::with_lying_leader(player.session()).unwrap()).unwrap();
-    assert!(player.session().world().byzantine_nodes().contains(NodeId(0)) && player.tells_story());
+    player.revise(setup::byzantine::with_byzantine_leader(player.session()).unwrap()).unwrap();
+    assert!(player.session().world().byzantine_nodes().contains(NodeId(0)) && player.is_story());
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn texts(picture: &Picture) -> Vec<(&str, Rect)> {
 
 /// Returns each event with the bounding box of its symbol.
 fn events<'a>(diagram: &'a Diagram, picture: &'a Picture) -> impl Iterator<Item = (&'a Event, Rect)> {
-    let rows = diagram.nodes.iter().zip(&picture.places);
+    let rows = diagram.nodes.iter().zip(&picture.points);
     rows.flat_map(|(node, points)| {
         node.events.iter().zip(points).map(|(event, at)| (event, Rect::around(*at, 24.0, 24.0)))
     })
@@ -47,7 +47,7 @@ fn random_diagrams_are_legible() {
             let other = boxes[..index].iter().find(|(_, other)| other.meets(*area));
             assert!(other.is_none(), "seed {seed}: {label} covers {other:?}");
         }
-        assert!(picture.places.iter().all(|row| row.is_sorted_by(|first, second| first.x < second.x)), "seed {seed}");
+        assert!(picture.points.iter().all(|row| row.is_sorted_by(|first, second| first.x < second.x)), "seed {seed}");
         if answer.possible == Some(false) {
             impossible += 1;
             continue;
@@ -66,7 +66,7 @@ fn arrows_seldom_pass_through_other_events() {
     let (mut arrows, mut collisions) = (0, 0);
     for diagram in (0..60).map(random_diagrams::possible) {
         let picture = draw(&diagram, None, false);
-        let points = picture.places.concat();
+        let points = picture.points.concat();
         for shape in &picture.drawing.shapes {
             let (Form::Line(from, to), Some(Ink::Command(_))) = (&shape.form, shape.style.stroke.map(|line| line.ink))
             else {
@@ -97,9 +97,9 @@ fn only_an_answer_adds_marks_and_only_the_option_adds_clocks() {
                 .filter(|shape| shape.style.stroke.is_some_and(|line| line.ink == Ink::Alarm));
             Vec::from_iter(red.filter_map(|shape| if let Form::Circle(at, _) = shape.form { Some(at) } else { None }))
         };
-        assert_eq!(question.places, marked.places);
+        assert_eq!(question.points, marked.points);
         assert!(rings(&question).is_empty() && !question.description.contains("marked"));
-        assert!(answer.at_fault.iter().all(|cell| rings(&marked).contains(&marked.places[cell.row][cell.column])));
+        assert!(answer.at_fault.iter().all(|cell| rings(&marked).contains(&marked.points[cell.row][cell.column])));
         assert_eq!(marked.description.matches("(marked)").count(), answer.at_fault.len());
         let has_clocks = |picture: &Picture| texts(picture).iter().any(|(label, _)| label.starts_with('['));
         assert!(!has_clocks(&marked) && has_clocks(&draw(&diagram, None, true)));

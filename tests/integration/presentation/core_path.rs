@@ -83,7 +83,7 @@ fn labels(Layout { board, flow, .. }: &Layout) -> Vec<String> {
     let mut labels = board.footnotes.clone();
     for row in &board.rows {
         labels.extend(row.role.iter().map(|line| line.text.clone()));
-        labels.extend(row.inbox.cards.iter().map(|card| format!("{} {}", card.face.title, card.face.kinds)));
+        labels.extend(row.inbox.cards.iter().map(|card| format!("{} {}", card.label.title, card.label.kinds)));
     }
     labels.extend(board.notes.iter().flat_map(|note| &note.lines).map(|(bold, plain)| format!("{bold}{plain}")));
     labels.extend(board.legend.entries.iter().map(|(_, entry)| entry.words.clone()));

@@ -1,7 +1,7 @@
 //! Tests the course editor: editing entries, making the students' copy, and reopening a saved course.
 
 use consensus_presentation::authoring::{Draft, Kind};
-use consensus_presentation::collection::{Files, Part, Place};
+use consensus_presentation::collection::{FileLocation, Files, Part};
 use consensus_presentation::outline::{self, Entry, Offer, Outline, StudentsCopy, words};
 use serde_json::{Value, json};
 
@@ -147,7 +147,7 @@ fn the_students_copy_has_no_solution_until_it_is_reopened_with_its_draft() {
 #[test]
 fn needed_files_are_requested_in_rounds() {
     let file = json!({"groups": [{"lessons": ["paxos"]}], "challenges": [{"challenges": ["mine"]}], "decks": ["talk"]});
-    let content = |location: &Place| match location.path.as_str() {
+    let content = |location: &FileLocation| match location.path.as_str() {
         "paxos.json" => Some("<!doctype html>".to_owned()),
         "lessons/paxos.json" => Some(shipped(&location.path).to_string()),
         "mine.json" => Some(challenge("mine").file.to_string()),

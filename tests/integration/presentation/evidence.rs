@@ -17,8 +17,8 @@ use consensus_stage::layout::{Content, Layout, Room, layout};
 use consensus_stage::links::Links;
 use consensus_stage::signs::Glyph;
 use consensus_stage::traffic::Traffic;
-use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::picture::Picture;
+use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::{colour, setup};
 use roxmltree::Document;
@@ -46,14 +46,14 @@ fn evidence(player: &Player, view: &View, text: &str) -> Evidence {
 fn on_stage<T>(player: &mut Player, text: &str, size: (f64, f64), inspect: impl Fn(&Content<'_>, &Layout) -> T) -> T {
     let view = player.view();
     let evidence = evidence(player, &view, text);
-    let (scene, telling) = player.narrated_scene();
-    let (world, traffic) = (scene.session.world(), Traffic::of(&scene, telling));
+    let (scene, frame_state) = player.narrated_scene();
+    let (world, traffic) = (scene.session.world(), Traffic::of(&scene, frame_state));
     let (twins, work) = (TwinStates::of(world, &view.cluster, &view.logs), OpenWork::of(world, None));
     let problem = world.scenario().protocol.problem;
     let links = Links::of(world, &view.cluster);
     let mut content = Content::new(&view.cluster, &view.logs, &view.picture, problem, traffic.inboxes());
     (content.evidence, content.broken) = (Some(&evidence), view.broken.as_deref());
-    (content.faces, content.work) = (twins.as_ref(), work.as_ref());
+    (content.twins, content.work) = (twins.as_ref(), work.as_ref());
     content.links = Some(&links);
     inspect(&content, &layout(&content, &traffic, Room::new(size.0, size.1, 13.5)))
 }

@@ -9,7 +9,7 @@ use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::learning::course::{Activity, Why, pages};
 use consensus_presentation::learning::help::{Helped, Offer, moves};
-use consensus_presentation::learning::refusal::refusal;
+use consensus_presentation::learning::rejection;
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_views::protocols::broadcast::held_back;
 use serde_json::{Value, json};
@@ -215,7 +215,8 @@ fn hints_come_one_by_one_and_then_the_solution_unless_it_is_withheld() {
 #[test]
 fn only_the_right_reason_or_a_written_one_makes_a_claim() {
     let written = |text: &str| Why::Written(text.to_owned());
-    let reasons = [Why::Owed, Why::Chosen(1), written("because"), Why::Chosen(0), written("two majorities intersect")];
+    let reasons =
+        [Why::Pending, Why::Chosen(1), written("because"), Why::Chosen(0), written("two majorities intersect")];
     assert_eq!(reasons.map(|why| why.suffices()), [false, false, false, true, true]);
 }
 
@@ -254,12 +255,12 @@ fn a_rejected_vote_comes_with_its_reason() {
         {"do": "deliver", "match": {"kind": "RequestVote", "to": 2}},
     ]);
     let steps = Scenario::try_from_json(script.to_string()).unwrap().script;
-    let refusals = steps.chunks(1).map(|step| {
+    let rejections = steps.chunks(1).map(|step| {
         solution::play(&mut session, step).unwrap();
-        refusal(&session)
+        rejection::describe(&session)
     });
     let reason = "n0 refused n1: “the candidate's last term 2 is older than mine, 3.”".to_owned();
-    assert_eq!(refusals.collect::<Vec<_>>(), [None, Some(reason), None]);
+    assert_eq!(rejections.collect::<Vec<_>>(), [None, Some(reason), None]);
 }
 
 #[test]

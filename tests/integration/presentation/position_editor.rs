@@ -91,7 +91,7 @@ fn an_edit_beyond_a_limit_is_rejected_and_changes_nothing() {
     for (text, edit) in cases {
         let mut editor = opened(text, 0, Some(0));
         editor.edit(&edit);
-        assert!(editor.refusal().is_some() && editor.draft().text == text, "{edit:?}");
+        assert!(editor.rejection().is_some() && editor.draft().text == text, "{edit:?}");
     }
 }
 
@@ -105,7 +105,7 @@ fn every_offered_edit_works_and_can_be_undone() {
             for choice in groups.iter().flat_map(|group| &group.choices).filter(|choice| choice.is_set != Some(true)) {
                 let mut editor = before.clone();
                 editor.edit(&choice.edit);
-                assert_ne!(editor.current(), before.current(), "{row} {column:?} {choice:?} {:?}", editor.refusal());
+                assert_ne!(editor.current(), before.current(), "{row} {column:?} {choice:?} {:?}", editor.rejection());
                 editor.undo();
                 assert_eq!(editor.draft(), before.draft());
             }

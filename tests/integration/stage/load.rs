@@ -13,7 +13,7 @@ use consensus_stage::log_labels::{LogLabels, TagForm};
 use consensus_stage::signs::Glyph;
 use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_views::protocols::broadcast::held_back::HeldBack;
-use consensus_views::protocols::faces::TwinStates;
+use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::setup;
 use test_support::players::{opening, player_of};
@@ -72,7 +72,7 @@ pub fn frame_in(player: &mut Player, room: Room, detail: Option<Detail>) -> Layo
         content.labels = Some(&labels);
         content.links = Some(&links);
         content.held_back = &held_back;
-        content.faces = twins.as_ref();
+        content.twins = twins.as_ref();
         content.work = work.as_ref();
         content.evidence = Some(&evidence);
         content.overview = Some(&overview);

@@ -375,7 +375,7 @@ fn a_retry_is_marked_while_its_original_is_not_committed() {
     play(&mut player, 8000);
     player.set_options(|options| options.columns = 60);
     let logs = player.view().logs;
-    let waiting = logs.lists[node.index()].cells.iter().flatten().filter(|cell| cell.look == EntryStyle::Waiting);
+    let waiting = logs.lists[node.index()].cells.iter().flatten().filter(|cell| cell.style == EntryStyle::Waiting);
     let (repeats, originals): (Vec<_>, Vec<_>) = waiting.partition(|cell| cell.again);
     let side = player.view().cluster.sides.iter().position(|side| side.nodes.contains(node)).unwrap();
     assert!(!repeats.is_empty() && originals.len() == logs.lines[side].waiting, "{originals:?}");
@@ -409,7 +409,7 @@ fn an_entry_that_will_be_replaced_keeps_its_label() {
     perform(&mut player, Verb::Heal);
     frame(&mut player, NARROW_EMBED);
     let logs = player.view().logs;
-    assert!(logs.lists[node.index()].cells.iter().flatten().any(|cell| cell.look == EntryStyle::Replaced));
+    assert!(logs.lists[node.index()].cells.iter().flatten().any(|cell| cell.style == EntryStyle::Replaced));
 }
 
 #[test]

@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use test_support::players::{opening, player_of};
 
 fn discs(board: &Board) -> Vec<(NodeId, Rect)> {
-    board.rows.iter().chain(&board.second_faces).map(|row| (row.node, row.disc)).collect()
+    board.rows.iter().chain(&board.second_twins).map(|row| (row.node, row.disc)).collect()
 }
 
 fn lane(flow: &Flow, from: u8, to: u8) -> Lane {

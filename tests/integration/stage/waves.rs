@@ -55,9 +55,9 @@ impl Screen {
     fn frame(&mut self) -> (Vec<Wave>, WaveLabels) {
         self.now += FRAME_MS;
         self.player.advance(self.now);
-        let (scene, telling) = self.player.narrated_scene();
-        let traffic = Traffic::of(&scene, telling);
-        (Wave::all(&scene, telling, &traffic), self.lines.update(&scene, telling, &traffic, self.now))
+        let (scene, frame_state) = self.player.narrated_scene();
+        let traffic = Traffic::of(&scene, frame_state);
+        (Wave::all(&scene, frame_state, &traffic), self.lines.update(&scene, frame_state, &traffic, self.now))
     }
 
     /// Returns the texts of the lines on a phone during some seconds.
@@ -73,8 +73,8 @@ impl Screen {
 
     fn layout(&mut self, width: f64) -> Layout {
         let view = self.player.view();
-        let (scene, telling) = self.player.narrated_scene();
-        let (traffic, problem) = (Traffic::of(&scene, telling), scene.session.scenario().protocol.problem);
+        let (scene, frame_state) = self.player.narrated_scene();
+        let (traffic, problem) = (Traffic::of(&scene, frame_state), scene.session.scenario().protocol.problem);
         let content = Content::new(&view.cluster, &view.logs, &Picture::Lists, problem, traffic.inboxes());
         layout(&content, &traffic, Room::new(width, 400.0, 13.5))
     }
@@ -325,9 +325,10 @@ fn the_message_under_the_pointer_shows_all_its_fields() {
     let mut screen = Screen::of("raft");
     let carries_entry = |wave: &Wave| wave.fields().iter().any(|field| field.contains(" at index "));
     let wave = (0..200).flat_map(|_| screen.frame().0).find(carries_entry).unwrap();
-    let (scene, mut telling) = screen.player.narrated_scene();
-    telling.pointed = Some(wave.messages[0]);
-    let [Some(line), None] = screen.lines.update(&scene, telling, &Traffic::of(&scene, telling), screen.now).lines
+    let (scene, mut frame_state) = screen.player.narrated_scene();
+    frame_state.pointed = Some(wave.messages[0]);
+    let [Some(line), None] =
+        screen.lines.update(&scene, frame_state, &Traffic::of(&scene, frame_state), screen.now).lines
     else {
         panic!("the message must take both lines");
     };

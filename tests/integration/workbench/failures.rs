@@ -70,7 +70,7 @@ fn assert_fails(program: &Value, excerpt: &str) {
     let mut session = played(program);
     let failure = session.world().failure().unwrap_or_else(|| panic!("no failure: {excerpt}"));
     assert!(failure.sentence.contains(excerpt), "{}", failure.sentence);
-    assert_eq!(session.world().ended(), Some(&EndReason::Refused(failure.sentence.clone())));
+    assert_eq!(session.world().ended(), Some(&EndReason::Rejected(failure.sentence.clone())));
     assert!(activity(session.world()).is_some(), "the failing handler is the last event");
     assert!(!session.perform(Verb::Crash { node: NodeId(0) }), "the run is over");
     assert!(session.back() && session.world().failure().is_none() && session.step());

@@ -34,13 +34,13 @@ impl Random {
     }
 
     /// Returns a random index in `0..len`.
-    pub fn place(&mut self, len: usize) -> usize {
+    pub fn index(&mut self, len: usize) -> usize {
         (self.bits() % len as u64) as usize
     }
 
     /// Returns a random element of `items`.
     pub fn pick<T: Copy>(&mut self, items: &[T]) -> T {
-        items[self.place(items.len())]
+        items[self.index(items.len())]
     }
 
     /// Returns true with probability 1/`n`.
@@ -177,7 +177,7 @@ impl Random {
         Pattern {
             from: self.maybe(|random| random.node_or_role(nodes)),
             to: self.maybe(|random| random.node_or_role(nodes)),
-            kind: self.maybe(|random| random.place(names.kinds.len()) as u8),
+            kind: self.maybe(|random| random.index(names.kinds.len()) as u8),
             skip: self.maybe(|random| random.within(1, bounds::COUNT.into()) as u32).unwrap_or(0),
         }
     }
@@ -211,9 +211,9 @@ impl Random {
                 Condition::Broken(self.maybe(|random| random.pick(&all)))
             }
             7 => {
-                let least = self.within(0, u64::MAX);
+                let min = self.within(0, u64::MAX);
                 let of = self.pick(&[Quantity::Leaders, Quantity::Epoch, Quantity::Events, Quantity::Unanswered]);
-                Condition::Number { of, least, most: self.within(least, u64::MAX) }
+                Condition::Number { of, min, max: self.within(min, u64::MAX) }
             }
             8 => Condition::All((0..self.within(0, 3)).map(|_| self.condition(nodes, depth - 1)).collect()),
             9 => Condition::Any((0..self.within(0, 3)).map(|_| self.condition(nodes, depth - 1)).collect()),
@@ -232,7 +232,7 @@ impl Random {
         let count = groups.len();
         for node in NodeId::all(nodes.into()) {
             // The index can be one past the last group, which leaves the node out of all groups.
-            if let Some(group) = groups.get_mut(self.place(count + 1)) {
+            if let Some(group) = groups.get_mut(self.index(count + 1)) {
                 group.insert(node);
             }
         }
@@ -272,7 +272,7 @@ impl Random {
                 Verb::Skew { node, by_us: sign * self.ms(0, bounds::AT_MS) as i64, ppm: -(sign as i32) * ppm }
             }
             14 => Verb::Deliver { pattern: self.pattern(nodes, names), count: self.count() },
-            15 if !names.timers.is_empty() => Verb::Fire { node, timer: self.place(names.timers.len()) as u8 },
+            15 if !names.timers.is_empty() => Verb::Fire { node, timer: self.index(names.timers.len()) as u8 },
             16 => Verb::Settle,
             _ => Verb::Heal,
         }

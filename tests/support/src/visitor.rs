@@ -35,7 +35,7 @@ impl Moment<'_> {
     /// Returns whether a broken variant or a Byzantine node has violated a property. The checks of pictures assume that
     /// none has.
     pub fn has_broken_rules(&self) -> bool {
-        (self.world.scenario().variant != "correct" || self.world.too_many_liars().is_some())
+        (self.world.scenario().variant != "correct" || self.world.too_many_byzantine().is_some())
             && self.world.monitor().violated().is_some()
     }
 
@@ -119,15 +119,15 @@ pub fn visit_small(case: Case, examine: impl FnMut(&Moment<'_>)) {
 }
 
 /// Plays a visit in which the leader of a log soon becomes Byzantine.
-pub fn visit_liar(seed: u64, examine: impl FnMut(&Moment<'_>)) {
+pub fn visit_byzantine(seed: u64, examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
     let protocol = registry::find(["pbft", "raft", "zab", "pbft", "vr", "multi-paxos"][seed as usize % 6]).unwrap();
     let scenario = setup::run_of(protocol, MODELS[(seed / 6 % 3) as usize], random.within(3, 7) as u8, seed);
     let mut session = Session::try_new(scenario).unwrap();
-    while setup::liars::with_lying_leader(&session).is_err() || session.world().max_delivered_index() == 0 {
+    while setup::byzantine::with_byzantine_leader(&session).is_err() || session.world().max_delivered_index() == 0 {
         assert!(session.step());
     }
-    play_visit(seed, random, setup::liars::with_lying_leader(&session).unwrap().scenario, examine);
+    play_visit(seed, random, setup::byzantine::with_byzantine_leader(&session).unwrap().scenario, examine);
 }
 
 fn play_visit(seed: u64, mut random: Random, scenario: Scenario, mut examine: impl FnMut(&Moment<'_>)) {
@@ -165,7 +165,7 @@ pub fn visit_and_wait(Case { protocol, model, seed }: Case, watch_us: u64, mut e
     if random.below(5) == 0 {
         let mut session = Session::try_new(scenario.clone()).unwrap();
         session.advance(change_at);
-        scenario = setup::liars::with_lying_leader(&session).map_or(scenario, |recording| recording.scenario);
+        scenario = setup::byzantine::with_byzantine_leader(&session).map_or(scenario, |recording| recording.scenario);
     }
     let mut visit = Visit::new(seed, scenario);
     visit.play(visit.session.scenario().nodes.into());

@@ -188,14 +188,14 @@ mod tests {
 
     #[test]
     fn the_places_of_macos_and_windows_are_searched() {
-        let places =
+        let locations =
             default_install_paths(|name| matches!(name, "HOME" | "LocalAppData").then(|| format!("/{name}").into()));
-        for place in [
+        for location in [
             "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
             "/HOME/Applications/Chromium.app/Contents/MacOS/Chromium",
             "/LocalAppData/Google/Chrome/Application/chrome.exe",
         ] {
-            assert!(places.contains(&place.into()), "{place} is not among {places:?}");
+            assert!(locations.contains(&location.into()), "{location} is not among {locations:?}");
         }
     }
 }

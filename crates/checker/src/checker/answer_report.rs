@@ -11,7 +11,7 @@ use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_simulation::english::{pluralize, printable};
 use consensus_simulation::properties::sentence::names;
 use consensus_simulation::scenario::{Names, Scenario, json, link};
-use consensus_simulation::simulation::TooManyLiars;
+use consensus_simulation::simulation::TooManyByzantine;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
@@ -181,8 +181,10 @@ pub fn violation(property: &str, scenario: &Scenario) -> String {
     if property == NO_FAILURE {
         return "the program fails".to_owned();
     }
-    match TooManyLiars::of(scenario) {
-        Some(TooManyLiars { breach, by, .. }) => format!("{property} is violated in a run in which {breach} ({by})"),
+    match TooManyByzantine::of(scenario) {
+        Some(TooManyByzantine { breach, by, .. }) => {
+            format!("{property} is violated in a run in which {breach} ({by})")
+        }
         None => format!("{property} is violated"),
     }
 }

@@ -63,15 +63,15 @@ pub struct Examination {
 /// Runs `scenario` and checks it. Safety is always checked, and liveness only if the timing model guarantees progress.
 /// A stall of a broken variant is not a failure if the scenario's timing also stalls the correct protocol.
 pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
-    let world = run(scenario.clone()).map_err(|error| InputError::Refused(error.to_string()))?;
+    let world = run(scenario.clone()).map_err(|error| InputError::Rejected(error.to_string()))?;
     if let Some(failure) = world.failure() {
         let failure =
             Failure { property: NO_FAILURE.to_owned(), event: Some(world.events() - 1), why: failure.sentence };
         let result = RunResult { events: world.events(), failure: Some(failure) };
         return Ok(Examination { result, inconclusive: None });
     }
-    if let Some(EndReason::Refused(message)) = world.ended() {
-        return Err(InputError::Refused(message.clone()));
+    if let Some(EndReason::Rejected(message)) = world.ended() {
+        return Err(InputError::Rejected(message.clone()));
     }
 
     let properties = world.required_properties();

@@ -82,8 +82,8 @@ fn check_collection(collection: &Value, find: Find<'_>) -> Result<()> {
                 continue;
             };
             let found = name.find(find)?;
-            if !found.place.shipped {
-                check_item(part, &found.item, find).prefix_error(found.place.path)?;
+            if !found.location.shipped {
+                check_item(part, &found.item, find).prefix_error(found.location.path)?;
             }
         }
     }

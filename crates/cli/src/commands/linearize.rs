@@ -74,5 +74,5 @@ fn parse_history(bytes: Vec<u8>, arguments: &Arguments) -> Result<History> {
 
 fn describe_progress(search: linearizable::Progress) -> String {
     let [passed, total] = [search.passed, search.operations].map(|count| HumanCount(count.into()));
-    format!("at operation {passed} of {total}, {} of {} steps", HumanCount(search.steps), HumanCount(search.most_steps))
+    format!("at operation {passed} of {total}, {} of {} steps", HumanCount(search.steps), HumanCount(search.max_steps))
 }

@@ -53,7 +53,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let stops_at_cursor = arguments.at.is_none() && until.is_none();
     let mut unmet_expectation = simulate(&mut world, arguments.at, until, max_events);
     match world.ended() {
-        Some(EndReason::Refused(message)) => bail!("{message}"),
+        Some(EndReason::Rejected(message)) => bail!("{message}"),
         Some(EndReason::Unmet(message)) => unmet_expectation = Some(message.clone()),
         _ => {}
     }

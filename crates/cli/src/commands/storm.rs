@@ -45,10 +45,10 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         let adapted = with_same_faults(&scenario, protocol).prefix_error(&location)?;
         let session = comparison::run(&adapted, protocol).prefix_error(&location)?;
         // Warn if there are more Byzantine nodes than the protocol tolerates.
-        if let Some(excess) = session.world().too_many_liars() {
+        if let Some(excess) = session.world().too_many_byzantine() {
             notice(format!("{} is outside its model: {} ({}).", protocol.title, excess.breach, excess.by));
         }
-        if let Some(EndReason::Refused(message)) = session.world().ended() {
+        if let Some(EndReason::Rejected(message)) = session.world().ended() {
             bail!("{location}: {message}");
         }
         let row = ProtocolResult::of(session.world());

@@ -23,7 +23,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     output::print_lines(lines.by_ref())?;
     input::warn_of_remaining_steps(lines.world());
     match lines.world().ended() {
-        Some(EndReason::Refused(message)) => bail!("{message}"),
+        Some(EndReason::Rejected(message)) => bail!("{message}"),
         _ => Ok(Exit::Success),
     }
 }

@@ -80,7 +80,7 @@ pub fn actual(condition: &Condition, world: &World) -> String {
         Condition::Number { of, .. } => {
             let crashes = world.trace().events.iter().filter(|event| event.kind == EventKind::Crash).count() as u64;
             let number = Evaluator::new(world, &mut Vec::new(), crashes).measure(*of);
-            Condition::Number { of: *of, least: number, most: number }.in_words()
+            Condition::Number { of: *of, min: number, max: number }.in_words()
         }
     }
 }
@@ -103,7 +103,7 @@ fn describe_parts(parts: &[Condition], met: bool, world: &World) -> String {
 fn describe_broken_assumptions(world: &World) -> String {
     let mut clauses: Vec<String> =
         world.timing_breaches().into_iter().map(|breach| breach.assumption.breach().to_owned()).collect();
-    let too_many_byzantine = world.too_many_liars().map(|assumption| assumption.breach);
+    let too_many_byzantine = world.too_many_byzantine().map(|assumption| assumption.breach);
     let no_honest_quorum = world.no_honest_quorum().map(|assumption| assumption.breach);
     clauses.extend(too_many_byzantine.or(no_honest_quorum).map(str::to_owned));
     let recorded = world.ledger().broken().iter();

@@ -22,7 +22,7 @@ impl Interval {
 /// The longest and the current interval in which a condition holds, clipped to the condition's time window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Stretches {
+pub struct Intervals {
     /// The longest interval so far, which may still be open. The earliest one wins a tie.
     pub longest: Option<Interval>,
     /// The interval that is still open, if any.
@@ -31,7 +31,7 @@ pub struct Stretches {
     since: Option<u64>,
 }
 
-impl Stretches {
+impl Intervals {
     /// Records whether the condition holds from `now` on. `from` and `to` bound the time window. All times are in µs.
     pub(super) fn record(&mut self, now: u64, holds: bool, from: u64, to: Option<u64>) {
         self.present = None;

@@ -114,7 +114,7 @@ pub struct Counter {
     /// How many there are.
     pub used: usize,
     /// How many are allowed.
-    pub most: usize,
+    pub max: usize,
 }
 
 impl Challenge {
@@ -134,13 +134,13 @@ impl Challenge {
     }
 
     /// Returns why `action` is not allowed after `interventions`, or `None` if it is.
-    pub fn refuses(&self, action: &Action, interventions: &[Intervention]) -> Option<String> {
+    pub fn rejection(&self, action: &Action, interventions: &[Intervention]) -> Option<String> {
         if !self.allows(action) {
             let verb = verb(action);
             return Some(format!("{verb} is not allowed in this challenge; allowed: {}", list(&self.allow)));
         }
         let is_crash = matches!(action, Action::Step(Verb::Crash { .. }));
-        for Counter { name, used, most: limit } in self.counters(interventions) {
+        for Counter { name, used, max: limit } in self.counters(interventions) {
             let counts_action = name != CRASH_COUNTER || is_crash;
             if counts_action && used >= limit {
                 return Some(format!("the limit of this challenge is reached: {name}, {limit} of {limit}"));
@@ -189,7 +189,7 @@ impl Challenge {
             ("interventions", interventions.len(), self.limits.interventions),
             (CRASH_COUNTER, crashes.count(), self.limits.crashes),
         ];
-        counters.into_iter().filter_map(|(name, used, most)| Some(Counter { name, used, most: most? })).collect()
+        counters.into_iter().filter_map(|(name, used, max)| Some(Counter { name, used, max: max? })).collect()
     }
 
     /// Returns the run at the time at which the learner takes control.

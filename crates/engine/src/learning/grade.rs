@@ -208,7 +208,7 @@ fn check_interventions(challenge: &Challenge, world: &World) -> Option<Reason> {
         let cause = if intervention.event < first_allowed {
             challenge.too_early()
         } else {
-            challenge.refuses(&intervention.action, &interventions[..index])?
+            challenge.rejection(&intervention.action, &interventions[..index])?
         };
         let sentence = format!("Intervention {} does not count: {cause}.", index + 1);
         Some(Reason { sentence, event: u32::try_from(intervention.event).ok() })

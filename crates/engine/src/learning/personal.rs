@@ -11,7 +11,7 @@ use serde_json::Value;
 pub const INSTANCES: u64 = 500;
 
 /// The maximum number of instances.
-pub const MOST_INSTANCES: u64 = 10_000;
+pub const MAX_INSTANCES: u64 = 10_000;
 
 /// The instances of a personal challenge. They differ in the seed of their scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,9 +35,9 @@ impl Personal {
         // Returns `None` for an invalid value, and `Some(None)` for `false`.
         let parse_instances = |json: &Value| match json {
             Value::Bool(personal) => Some(personal.then_some(INSTANCES)),
-            _ => unsigned(json, 2, MOST_INSTANCES).map(Some),
+            _ => unsigned(json, 2, MAX_INSTANCES).map(Some),
         };
-        let expected = format_args!("true, false, or a number of instances from 2 to {MOST_INSTANCES}");
+        let expected = format_args!("true, false, or a number of instances from 2 to {MAX_INSTANCES}");
         let instances = challenge.optional("personal", expected, parse_instances)?.flatten();
         let seeds = read_optional_array(challenge, "seeds", "an array of seeds", |json, path| {
             json.as_u64().ok_or_else(|| FieldError::unexpected(path, "a seed", json).into())

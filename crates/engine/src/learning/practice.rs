@@ -38,7 +38,7 @@ pub const KINDS: &[&str] = &[
 ];
 
 /// The maximum number of questions in a set.
-pub const MOST_QUESTIONS: usize = 50;
+pub const MAX_QUESTIONS: usize = 50;
 
 const FIELDS: &[&str] = &["$schema", "version", "id", "title", "questions", "pass", "student_id", "handout"];
 
@@ -73,8 +73,8 @@ impl PracticeSet {
         let questions =
             read_array(&object, "questions", "an array of kinds of question", read_question_group)?.concat();
         let count = questions.len();
-        if count > MOST_QUESTIONS {
-            return Err(object.invalid("questions", format_args!("at most {MOST_QUESTIONS}"), count).into());
+        if count > MAX_QUESTIONS {
+            return Err(object.invalid("questions", format_args!("at most {MAX_QUESTIONS}"), count).into());
         }
         let id = object.required("id", EXPECTED_ID, parse_id)?;
         let title = read_text(&object, "title", MAX_TITLE_CHARS)?;
@@ -105,6 +105,6 @@ fn read_question_group(json: &Value, path: &Path<'_>) -> Result<Vec<&'static str
         return Ok(vec![kind]);
     }
     let object = Object::open(json, path, "a group of questions", &["kind", "count"])?;
-    let count = object.integer("count", "a number", 1, MOST_QUESTIONS as u64)?.unwrap_or(1);
+    let count = object.integer("count", "a number", 1, MAX_QUESTIONS as u64)?.unwrap_or(1);
     Ok(vec![object.required("kind", expected, parse_kind)?; count as usize])
 }

@@ -532,7 +532,7 @@ fn explanations(session: &Session, drawn: &Exchange) -> Vec<Beat> {
         return Vec::new();
     }
     let is_drawn = |beat: &Beat| match beat.claim {
-        BeatClaim::Lies { .. } => true,
+        BeatClaim::Equivocates { .. } => true,
         // The marks of faults have sentences of their own.
         BeatClaim::Faults(_) | BeatClaim::Folded(_) | BeatClaim::Violated { .. } => false,
         _ if beat.messages.is_empty() => drawn.has_result(beat.events.end.saturating_sub(1)),

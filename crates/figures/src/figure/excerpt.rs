@@ -220,7 +220,7 @@ impl Excerpt {
         self.brief = beats.len() > MAX_FULL_BEATS;
         // The title of a fault does not say which nodes it affects, so a fault always gets its full sentence.
         let text_of = |beat: &Beat| match beat.claim {
-            BeatClaim::Faults(..) | BeatClaim::Lies { .. } => beat.sentence.clone(),
+            BeatClaim::Faults(..) | BeatClaim::Equivocates { .. } => beat.sentence.clone(),
             _ if self.brief => beat.title(),
             _ => beat.sentence_for_diagrams(),
         };

@@ -53,7 +53,7 @@ fn longest_fitting(session: &Session, opening: u32) -> Option<(Extent, Sheet)> {
         let starts_before_opening = longest.events.start < opening;
         // Try to start at a later beat (narrated step), but not after the first Byzantine action, which explains
         // everything that follows.
-        let first_byzantine = longest.beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Lies { .. }));
+        let first_byzantine = longest.beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Equivocates { .. }));
         let beats = &longest.beats[..first_byzantine.map_or(longest.beats.len(), |index| index + 1)];
         let mut starts: Vec<u32> = beats.iter().map(|beat| beat.events.start).collect();
         if starts_before_opening {

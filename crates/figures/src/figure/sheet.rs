@@ -7,7 +7,7 @@ use super::symbol::{HALF_CELL, Symbol};
 use super::words;
 use crate::drawing::{Drawing, Ink, Style};
 use consensus_engine::simulation::World;
-use consensus_views::claims::LiarClaim;
+use consensus_views::claims::ByzantineClaim;
 use consensus_views::labels;
 use consensus_views::state::origin::missing_rule;
 use consensus_views::state::violation::BrokenGuarantee;
@@ -67,13 +67,15 @@ impl Sheet {
     /// Adds a note that says which nodes are Byzantine, which nodes hear which of their two versions, and whether the
     /// protocol tolerates that.
     pub fn add_byzantine_note(&mut self, world: &World) {
-        let is_fact = |claim: &LiarClaim| !matches!(claim, LiarClaim::Replaced { .. } | LiarClaim::CannotFork { .. });
+        let is_fact = |claim: &ByzantineClaim| {
+            !matches!(claim, ByzantineClaim::Replaced { .. } | ByzantineClaim::CannotFork { .. })
+        };
         let sentences: Vec<String> =
-            LiarClaim::about(world).into_iter().filter(is_fact).map(|claim| claim.sentence()).collect();
+            ByzantineClaim::about(world).into_iter().filter(is_fact).map(|claim| claim.sentence()).collect();
         if !sentences.is_empty() {
             self.notes.push(sentences.join(" "));
         }
-        self.has_too_many_byzantine_nodes = world.too_many_liars().is_some();
+        self.has_too_many_byzantine_nodes = world.too_many_byzantine().is_some();
     }
 
     /// Adds a symbol to the legend, unless its meaning is there already.

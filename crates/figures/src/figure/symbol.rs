@@ -32,7 +32,7 @@ pub struct Cell {
     pub text: String,
     pub colour: Option<u8>,
     /// The style, which shows the entry's status, such as stored or committed.
-    pub look: EntryStyle,
+    pub style: EntryStyle,
     /// The small text in its upper right corner.
     pub corner: String,
     /// The colour of a second frame.
@@ -42,17 +42,17 @@ pub struct Cell {
 }
 
 impl Cell {
-    pub fn new(text: &str, colour: Option<u8>, look: EntryStyle) -> Cell {
-        Cell { text: shortened(text), colour, look, corner: String::new(), frame: None, description: String::new() }
+    pub fn new(text: &str, colour: Option<u8>, style: EntryStyle) -> Cell {
+        Cell { text: shortened(text), colour, style, corner: String::new(), frame: None, description: String::new() }
     }
 
-    pub fn value(label: &Label, look: EntryStyle) -> Cell {
-        Cell::new(&label.text, Some(label.colour), look)
+    pub fn value(label: &Label, style: EntryStyle) -> Cell {
+        Cell::new(&label.text, Some(label.colour), style)
     }
 
     /// Returns an empty cell for the legend.
-    pub fn sample(look: EntryStyle) -> Cell {
-        Cell::new("", None, look)
+    pub fn sample(style: EntryStyle) -> Cell {
+        Cell::new("", None, style)
     }
 
     fn corner_width(&self) -> i32 {
@@ -62,7 +62,7 @@ impl Cell {
     fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half_height: i32) {
         let ink = Ink::of_command(self.colour);
         // Filled: known to be committed. Outlined: chosen, but this node does not know. Dashed: only stored.
-        let style = match self.look {
+        let style = match self.style {
             EntryStyle::Confirmed => Style::tinted(ink, Stroke::solid(ink, 2.2)),
             EntryStyle::Unheard => Style::hollow(ink, 1.2),
             EntryStyle::Waiting | EntryStyle::Replaced => Style::outlined(Stroke::dashed(ink, 1.4)),
@@ -77,7 +77,7 @@ impl Cell {
         let corner_width = self.corner_width();
         pixels::centred(drawing, (x + (width - corner_width) / 2, y), &self.text, BOLD, Ink::Text);
         pixels::text(drawing, (x + width - corner_width - 3, top + 8), &self.corner, SMALL, Ink::Text);
-        if self.look == EntryStyle::Replaced {
+        if self.style == EntryStyle::Replaced {
             // Strike the cell through diagonally.
             pixels::line(
                 drawing,

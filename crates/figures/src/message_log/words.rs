@@ -87,10 +87,10 @@ pub fn notes(opened: &Opened) -> Vec<String> {
     let Report { audit, suspicions, stall, .. } = &opened.report;
     let further = suspicions.iter().skip(audit.finding.is_none().into());
     let further = further.map(|suspicion| {
-        format!("Suspicion at {}: {}", place(opened, suspicion.finding.event), describe_suspicion(suspicion))
+        format!("Suspicion at {}: {}", location(opened, suspicion.finding.event), describe_suspicion(suspicion))
     });
     let facts = stall.iter().map(|Fact { sentence, event, .. }| match event {
-        Some(event) => format!("{sentence} See {}.", place(opened, *event)),
+        Some(event) => format!("{sentence} See {}.", location(opened, *event)),
         None => sentence.clone(),
     });
     // The title mentions the stall only if the check is complete.
@@ -121,7 +121,7 @@ pub fn position(page: &std::ops::Range<usize>, total: usize) -> String {
 }
 
 /// Returns the line of an event in the log, with the file name if there are several files.
-pub fn place(opened: &Opened, event: usize) -> String {
+pub fn location(opened: &Opened, event: usize) -> String {
     match opened.files.len() {
         1 => format!("line {}", opened.log.file_and_line(event).1),
         _ => opened.log.location(event),

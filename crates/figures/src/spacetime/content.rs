@@ -8,7 +8,7 @@ use crate::drawing::Ink;
 use consensus_engine::protocol::{FieldValue, MessageKind, NodeId, Purpose};
 use consensus_engine::simulation::{MessageRecord, MessageStatus, Trace};
 use consensus_engine::trace::TraceMessage;
-use consensus_narration::beats::faces::Twin;
+use consensus_narration::beats::twins::Twin;
 use consensus_narration::beats::{Beat, BeatClaim};
 use consensus_views::protocols::narration::MessageRole;
 use std::ops::Range;
@@ -102,7 +102,7 @@ impl Message {
 
     /// Returns the part of the label that follows the message's name: its payload and twin, in parentheses.
     pub fn details(&self) -> String {
-        let twin = self.twin.map(|twin| consensus_stage::words::face(twin as usize));
+        let twin = self.twin.map(|twin| consensus_stage::words::twin(twin as usize));
         consensus_views::protocols::payload::in_parentheses(&[&self.payload, twin.as_deref().unwrap_or_default()])
     }
 

@@ -416,7 +416,7 @@ fn heading_priority(beat: &Beat) -> Option<u8> {
     match beat.claim {
         BeatClaim::Violated { .. } => Some(0),
         BeatClaim::Leads { .. } => Some(1),
-        BeatClaim::Faults(_) | BeatClaim::Lies { .. } => Some(2),
+        BeatClaim::Faults(_) | BeatClaim::Equivocates { .. } => Some(2),
         _ => None,
     }
 }

@@ -57,7 +57,7 @@ pub enum Marker {
     /// The bent arrow of a message that arrives after its round.
     Late,
     /// The square on the arrow of a message from the second twin of a Byzantine node.
-    SecondFace,
+    SecondTwin,
     /// The colour of election messages. The next two are arrow colours as well.
     Election,
     Command,
@@ -140,7 +140,7 @@ impl Marker {
                 drawing.add(Form::Box(Rect::around(at, SQUARE_SIZE, SQUARE_SIZE), 0.0), Style::filled(Ink::Alarm))
             }
             Marker::Event => drawing.add(Form::Circle(at, DOT_RADIUS), Style::filled(Ink::Text)),
-            Marker::SecondFace => {
+            Marker::SecondTwin => {
                 drawing.add(Form::Box(Rect::around(at, SQUARE_SIZE, SQUARE_SIZE), 0.0), Style::hollow(Ink::Text, 1.1))
             }
             Marker::Restart => drawing.add(Form::Circle(at, 4.5), Style::hollow(Ink::Text, 2.0)),
@@ -230,7 +230,7 @@ impl Marker {
                 drawing.line(from, to, Stroke::solid(Ink::Soft, 1.0));
                 Marker::Event.draw(drawing, middle);
             }
-            Marker::SecondFace => {
+            Marker::SecondTwin => {
                 drawing.line(from, to, Stroke::solid(Ink::Text, ARROW_LINE_WIDTH));
                 self.draw(drawing, middle);
             }
@@ -266,7 +266,7 @@ impl Marker {
             Marker::Message => "message",
             Marker::Reply => "reply",
             Marker::Late => "arrives later",
-            Marker::SecondFace => "from copy 2",
+            Marker::SecondTwin => "from copy 2",
             Marker::Byzantine => "Byzantine",
             Marker::Election => "election",
             Marker::Command if protocol.problem == Problem::Replication => "carries a command",

@@ -10,7 +10,7 @@ use consensus_engine::protocol::{Command, MessageKind, NodeId, NodeSet, Problem,
 use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{Delivery, EventKind, MessageStatus, MilestoneKind, Trace, World};
 use consensus_engine::trace::{TraceEvent, TraceMessage, Tracer};
-use consensus_narration::beats::{self, Support, faces::Twin};
+use consensus_narration::beats::{self, Support, twins::Twin};
 use consensus_views::colour::{self, Label};
 use consensus_views::protocols::payload;
 use consensus_views::protocols::{self, narration::MessageRole, narration::Narration};

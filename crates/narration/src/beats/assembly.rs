@@ -122,7 +122,7 @@ fn beat(world: &World, context: &Context<'_>, events: Range<u32>, joined: &Joine
             faults.iter().filter(|fault| fault.event.kind.local()).map(|fault| fault.event.node).collect()
         }
         BeatClaim::Violated { .. } => NodeSet::default(),
-        BeatClaim::Lies { nodes, .. } => *nodes,
+        BeatClaim::Equivocates { nodes, .. } => *nodes,
         _ => *nodes,
     };
     let support = match item.claim {

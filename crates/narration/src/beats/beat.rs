@@ -1,7 +1,7 @@
 //! Defines [`Beat`], one narrated step of a simulated run, and the messages that a beat describes.
 
 use super::claim::{BeatClaim, Support};
-use super::faces::Twin;
+use super::twins::Twin;
 use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, NodeId, NodeSet};
 use consensus_engine::simulation::{MessageRecord, MessageStatus};
 use consensus_engine::trace::{TraceEvent, TraceMessage};
@@ -73,7 +73,7 @@ pub struct BeatMessage {
     /// What it says, in a few words: "votes for n1". The messages of one broadcast have the same label.
     pub label: String,
     /// If the sender is Byzantine and runs as two copies, the copy that sent the message.
-    pub(crate) face: Option<Twin>,
+    pub(crate) twin: Option<Twin>,
     pub fields: Fields,
 }
 
@@ -89,7 +89,7 @@ impl BeatMessage {
             contents: message.contents.clone(),
             fate: Fate::of(status),
             label: String::new(),
-            face: Twin::of(message),
+            twin: Twin::of(message),
             fields: message.fields.clone(),
         }
     }

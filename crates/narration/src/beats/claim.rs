@@ -16,7 +16,7 @@ pub enum BeatClaim {
     Faults(Vec<Fault>),
     /// The nodes have become Byzantine, and in the last event a twin sent its first message that can appear in a beat.
     /// `audiences` holds the honest nodes that hear the first twins, and those that hear the second twins.
-    Lies { nodes: NodeSet, audiences: [NodeSet; 2] },
+    Equivocates { nodes: NodeSet, audiences: [NodeSet; 2] },
     /// A timer of the node has fired in `event`, and the node has begun an election because of it.
     TimedOut { node: NodeId, event: u32, silence: Silence },
     /// The nodes in `from` sent the beat's messages, all of one `kind`, to the nodes in `to`. `joins` is set if they
@@ -85,7 +85,7 @@ pub enum Silence {
     /// It was the leader, and was waiting to hear from a quorum.
     OwnQuorum,
     /// It is Byzantine, and only its second twin acted. The engine does not expose what that twin waits for.
-    SecondFace,
+    SecondTwin,
     /// It knew of no leader, or of no decision.
     Unknown,
 }

@@ -4,9 +4,9 @@
 //! *attempt* is the thread of an election, a view change or a ballot.
 
 use super::claim::{BeatClaim, Fold};
-use super::faces::Twin;
 use super::item::{Item, Thread, ThreadKind};
 use super::selection::Context;
+use super::twins::Twin;
 use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use std::ops::Range;
@@ -87,7 +87,7 @@ fn count_items(context: &Context<'_>, items: &[&Item]) -> Fold {
             (BeatClaim::Leads { node, .. }, _) => fold.leaders.push(*node),
             (BeatClaim::Committed { commands, .. }, _) => fold.committed += commands.len(),
             // The engine does not report whether the second copy of a Byzantine node wins.
-            (_, Some(ThreadKind::Attempt)) if opened.is_some_and(|thread| thread.face == Some(Twin::Second)) => {}
+            (_, Some(ThreadKind::Attempt)) if opened.is_some_and(|thread| thread.twin == Some(Twin::Second)) => {}
             (_, Some(ThreadKind::Attempt)) if has_failed_by(context, item, u32::MAX) => fold.failed.push(item.event),
             (_, Some(ThreadKind::Command)) if context.problem == Problem::Broadcast => fold.broadcast += 1,
             (_, Some(ThreadKind::Round)) => fold.rounds += 1,

@@ -8,7 +8,7 @@
 use super::beat::BeatMessage;
 use super::claim::{BeatClaim, Reason, Support, Tally, Vote};
 use super::entry::{Entry, EntryFate};
-use super::faces::Twin;
+use super::twins::Twin;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use consensus_views::protocols::narration::CommitRule;
 use indexmap::IndexMap;
@@ -22,7 +22,7 @@ pub struct Thread {
     /// The node that began it.
     pub node: NodeId,
     /// The twin that began it, if the node is Byzantine.
-    pub face: Option<Twin>,
+    pub twin: Option<Twin>,
 }
 
 /// What a thread is about.
@@ -60,7 +60,7 @@ pub enum Note {
     /// The item carries a command at `position` that the sender also has at the index `earlier`.
     Retry { command: Command, position: u64, earlier: u64 },
     /// The sender's other twin sent `command` for the same log index, in `thread`.
-    OtherTwin { face: Twin, position: u64, command: Command, differs: bool, thread: Thread },
+    OtherTwin { twin: Twin, position: u64, command: Command, differs: bool, thread: Thread },
     /// The node is Byzantine, and the item is about its first twin.
     FirstTwin,
     /// The senders so far of an all-to-all vote, as in PBFT. They include `leader` if its proposal counts as a vote.
@@ -197,7 +197,7 @@ impl Item {
         match &self.claim {
             // A fault has messages if it only drops, delays or duplicates them, which changes little.
             BeatClaim::Faults(_) => self.messages.is_empty(),
-            claim => matches!(claim, BeatClaim::Violated { .. } | BeatClaim::Lies { .. }),
+            claim => matches!(claim, BeatClaim::Violated { .. } | BeatClaim::Equivocates { .. }),
         }
     }
 

@@ -53,7 +53,6 @@ mod beat;
 mod claim;
 mod entry;
 mod epochs;
-pub mod faces;
 mod folds;
 pub mod headline;
 mod item;
@@ -64,6 +63,7 @@ pub mod reasons;
 mod selection;
 mod story;
 mod template;
+pub mod twins;
 pub mod words;
 
 pub use beat::{Beat, BeatMessage, Fate};

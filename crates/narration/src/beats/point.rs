@@ -45,7 +45,7 @@ fn key_beat(beats: &[Beat], is_log: bool) -> Option<&Beat> {
         beats.iter().take(ELECTION_SEARCH_BEATS).position(|beat| matches!(beat.claim, BeatClaim::Leads { .. }));
     // If a node became Byzantine, the main point is the election that replaces it.
     if let Some(index) = election
-        && beats[..index].iter().any(|beat| matches!(beat.claim, BeatClaim::Lies { .. }))
+        && beats[..index].iter().any(|beat| matches!(beat.claim, BeatClaim::Equivocates { .. }))
     {
         return Some(&beats[index]);
     }

@@ -190,7 +190,7 @@ impl Selection {
         }
 
         // If the logs diverge, a Byzantine node's other commands would distract from the two that cause the divergence.
-        let is_byzantine = thread.face.is_some();
+        let is_byzantine = thread.twin.is_some();
         if is_command && is_byzantine && !facts.fork.is_empty() {
             return Choice::Folded;
         }

@@ -14,7 +14,7 @@
 //! | `{with what}` | ", with" and the commands, if there are any |
 //! | `{kind}`, `{reply}` | the names of the message and of its answer |
 
-use super::faces::Twin;
+use super::twins::Twin;
 use consensus_engine::protocol::{FieldValue, NodeId, NodeSet};
 use consensus_views::english;
 
@@ -30,7 +30,7 @@ pub struct Placeholders<'a> {
     /// Whether the verbs are in the past tense.
     pub past: bool,
     /// The Byzantine nodes of which only one of the two copies acts, each with that copy.
-    pub faces: &'a [(NodeId, Twin)],
+    pub twins: &'a [(NodeId, Twin)],
     pub to: String,
     pub epoch: String,
     pub number: u64,
@@ -67,11 +67,11 @@ impl Placeholders<'_> {
     }
 
     fn subject(&self) -> String {
-        let name = |node: NodeId| match self.faces.iter().find(|(byzantine, _)| *byzantine == node) {
-            Some((_, face)) => format!("{node}’s {} copy", face.ordinal()),
+        let name = |node: NodeId| match self.twins.iter().find(|(byzantine, _)| *byzantine == node) {
+            Some((_, twin)) => format!("{node}’s {} copy", twin.ordinal()),
             None => node.to_string(),
         };
-        if self.from.len() > MAX_NAMED || self.faces.is_empty() {
+        if self.from.len() > MAX_NAMED || self.twins.is_empty() {
             return nodes(self.from);
         }
         english::joined(&self.from.iter().map(name).collect::<Vec<_>>())

@@ -6,7 +6,7 @@ use consensus_engine::protocol::{NodeId, NodeRole};
 use consensus_engine::simulation::{InFlight, World};
 use consensus_views::colour;
 use consensus_views::english::count;
-use consensus_views::protocols::facts::{self, FieldKind, IndexedCommand, Places, Sent};
+use consensus_views::protocols::facts::{self, EntryReferences, FieldKind, IndexedCommand, Sent};
 use consensus_views::protocols::{self, neutral};
 use consensus_views::state::names::name_value;
 use consensus_views::state::run;
@@ -29,7 +29,7 @@ pub struct MessageLine {
     /// The sender's role at the time of sending, if `sentence` mentions it.
     pub role: Option<NodeRole>,
     /// The log indexes that the message refers to, with the commands at those indexes.
-    pub places: Places,
+    pub references: EntryReferences,
     /// A one-sentence description of the message.
     pub sentence: String,
     pub fields: Vec<Field>,
@@ -115,7 +115,7 @@ fn describe_message(world: &World, now_us: u64, slot: u32, flight: &InFlight) ->
         held: flight.held,
         in_ms: flight.arrives_at.saturating_sub(now_us) / 1000,
         role: description.role.map(|(role, _)| role),
-        places: sent.places,
+        references: sent.references,
         sentence: description.sentence(flight.from),
         fields: fields.into_iter().map(|(name, text)| describe_field(&sent, slot, name, text)).collect(),
     }
@@ -136,8 +136,8 @@ fn describe_field(sent: &Sent<'_>, slot: u32, name: &str, text: String) -> Field
     field.value = match kind {
         FieldKind::Plain => text,
         FieldKind::Answer => if world.cluster().positive(slot) { words::YES } else { words::NO }.to_owned(),
-        FieldKind::Stored => describe_index(sent.places.stored),
-        FieldKind::Committed => describe_index(sent.places.committed),
+        FieldKind::Stored => describe_index(sent.references.stored),
+        FieldKind::Committed => describe_index(sent.references.committed),
         FieldKind::Commands if carried.is_empty() => words::NONE.to_owned(),
         FieldKind::Commands => {
             let commands = carried.iter().map(|(_, command)| *command).filter(|command| !command.is_noop());

@@ -5,10 +5,10 @@ use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::properties::{Assumption, Property, Status};
 use consensus_engine::report;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{NoHonestQuorum, TooManyLiars, World};
+use consensus_engine::simulation::{NoHonestQuorum, TooManyByzantine, World};
 use consensus_engine::sorting::CompactSort;
 use consensus_views::claims::verdict::breach;
-use consensus_views::claims::{Claim, LiarClaim, Verdict};
+use consensus_views::claims::{ByzantineClaim, Claim, Verdict};
 use consensus_views::network;
 use consensus_views::state::names::name_commands;
 use consensus_views::state::safety;
@@ -98,8 +98,8 @@ fn broken_assumptions(world: &World) -> Vec<BrokenAssumption> {
     broken.splice(..0, timing);
 
     // More nodes are Byzantine than the protocol tolerates.
-    if let Some(TooManyLiars { sentence, breach, by, at_us: at, .. }) = world.too_many_liars() {
-        let event = consensus_views::setup::liars::honest_events(world);
+    if let Some(TooManyByzantine { sentence, breach, by, at_us: at, .. }) = world.too_many_byzantine() {
+        let event = consensus_views::setup::byzantine::honest_events(world);
         insert_by_event(&mut broken, BrokenAssumption { sentence, breach, at, event, by, safety: true });
     }
     if let Some(NoHonestQuorum { sentence, breach, by, at_us: at, event, .. }) = world.no_honest_quorum().cloned() {
@@ -131,7 +131,7 @@ fn insert_by_event(broken: &mut Vec<BrokenAssumption>, assumption: BrokenAssumpt
 fn outside_model_notice(world: &World) -> Option<String> {
     let statement: Claim = match violation::outside_model(world) {
         Some(assumption) => Verdict::OutsideModel(assumption).into(),
-        None => LiarClaim::OutsideModel(world.too_many_liars()?.breach).into(),
+        None => ByzantineClaim::OutsideModel(world.too_many_byzantine()?.breach).into(),
     };
     Some(statement.sentence(world.scenario().protocol))
 }

@@ -154,7 +154,7 @@ fn lagging_node(situation: Situation<'_>, orders: &Orders) -> Option<BroadcastCl
     if count(&slowest) == count(&fastest) {
         return None;
     }
-    Some(BroadcastClaim::Behind { node: slowest, delivered: count(&slowest), ahead: fastest, most: count(&fastest) })
+    Some(BroadcastClaim::Behind { node: slowest, delivered: count(&slowest), ahead: fastest, max: count(&fastest) })
 }
 
 /// Explains why no client broadcasts any more, or returns `None` if one still can. Each client uses one fixed node,

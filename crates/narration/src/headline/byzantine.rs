@@ -6,7 +6,7 @@ use super::summary::{Situation, Summary};
 use super::words;
 use consensus_engine::diagnosis::Diagnosis;
 use consensus_engine::simulation::World;
-use consensus_views::claims::{LiarClaim, Verdict};
+use consensus_views::claims::{ByzantineClaim, Verdict};
 use consensus_views::state::deliveries::delivery;
 use consensus_views::state::violation::{Disagreement, outside_model};
 
@@ -26,9 +26,13 @@ pub(super) fn summary(situation: Situation<'_>, diagnosis: Option<&Diagnosis>) -
 
 /// Extends the summary of a violation with the part that Byzantine nodes played in it.
 pub(super) fn add_byzantine_cause(world: &World, summary: Summary) -> Summary {
-    let try_pbft = world.too_many_liars().map(|_| Suggestion::new(words::OPEN_PBFT, Try::Open("pbft-lying-primary")));
-    let explains_violation = |claim: &LiarClaim| {
-        !matches!(claim, LiarClaim::Replaced { .. } | LiarClaim::NeedsLiar { .. } | LiarClaim::Unpromised)
+    let try_pbft =
+        world.too_many_byzantine().map(|_| Suggestion::new(words::OPEN_PBFT, Try::Open("pbft-lying-primary")));
+    let explains_violation = |claim: &ByzantineClaim| {
+        !matches!(
+            claim,
+            ByzantineClaim::Replaced { .. } | ByzantineClaim::NeedsByzantineNode { .. } | ByzantineClaim::Unpromised
+        )
     };
     summary.with_body(byzantine_claims(world).filter(explains_violation)).with_suggestions(try_pbft)
 }
@@ -39,17 +43,17 @@ pub(super) fn rewind_to_equivocation(world: &World, fork: &Disagreement) -> Opti
     if world.byzantine_nodes().is_empty() {
         return None;
     }
-    let commands = fork.sides.iter().filter_map(|(node, _)| Some(delivery(world, *node, fork.place)?.command));
+    let commands = fork.sides.iter().filter_map(|(node, _)| Some(delivery(world, *node, fork.index)?.command));
     let find_operation = |command| world.clients().history().iter().find(|operation| operation.command == command);
     let invocations = commands.filter_map(find_operation).map(|operation| operation.invoked);
     let first_request = invocations.map(|(_, event)| event).min()?;
-    let event = first_request.max(consensus_views::setup::liars::honest_events(world));
+    let event = first_request.max(consensus_views::setup::byzantine::honest_events(world));
     Some(Suggestion::new(words::SHOW_EQUIVOCATION, Try::Seek(event)))
 }
 
 /// Returns the claims about Byzantine nodes. `Audiences` is omitted if `TwoQuorums` already names those groups.
-fn byzantine_claims(world: &World) -> impl Iterator<Item = LiarClaim> {
-    let claims = LiarClaim::about(world);
-    let has_quorums = claims.iter().any(|claim| matches!(claim, LiarClaim::TwoQuorums(_)));
-    claims.into_iter().filter(move |claim| !(has_quorums && matches!(claim, LiarClaim::Audiences(_))))
+fn byzantine_claims(world: &World) -> impl Iterator<Item = ByzantineClaim> {
+    let claims = ByzantineClaim::about(world);
+    let has_quorums = claims.iter().any(|claim| matches!(claim, ByzantineClaim::TwoQuorums(_)));
+    claims.into_iter().filter(move |claim| !(has_quorums && matches!(claim, ByzantineClaim::Audiences(_))))
 }

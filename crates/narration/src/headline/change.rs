@@ -7,7 +7,7 @@ use consensus_engine::scenario::{Action, Intervention, Verb};
 use consensus_engine::simulation::{Event, EventKind, World};
 use consensus_views::claims::change::{ChangeClaim, MessageFault};
 use consensus_views::claims::{Claim, LogClaim, NetworkClaim};
-use consensus_views::setup::by_hand::is_told_by_hand;
+use consensus_views::setup::by_hand::is_played_by_hand;
 use consensus_views::state::run;
 
 /// How long the headline mentions a momentary fault, and a wrong suspicion, µs.
@@ -17,10 +17,10 @@ const SUSPICION_US: u64 = 2_000_000;
 /// Emphasises the visitor's latest change and its direct effect. A run that was changed no longer asks to be broken.
 pub(super) fn notice(situation: Situation<'_>, mut summary: Summary) -> Summary {
     let world = situation.world;
-    if is_told_by_hand(world) || world.interventions().iter().any(|intervention| !is_proposal(&intervention.action)) {
+    if is_played_by_hand(world) || world.interventions().iter().any(|intervention| !is_proposal(&intervention.action)) {
         retire_opening(world, &mut summary);
     }
-    let claims = if is_told_by_hand(world) {
+    let claims = if is_played_by_hand(world) {
         let waiting = world.in_flight().filter(|(_, message)| message.held).count();
         vec![ChangeClaim::ByHand { waiting }]
     } else if world.network().manual() {

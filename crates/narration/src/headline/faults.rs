@@ -2,7 +2,7 @@
 
 use consensus_engine::simulation::{Event, EventKind, World};
 use consensus_engine::sorting::CompactSort;
-use consensus_views::setup::by_hand::is_told_by_hand;
+use consensus_views::setup::by_hand::is_played_by_hand;
 use consensus_views::state::run;
 
 /// The events that crash, pause or restart a node, change a link or a clock, drop a message or switch to manual
@@ -20,7 +20,7 @@ impl Faults {
     pub fn of(world: &World) -> Faults {
         use EventKind::*;
         // The visitor who tells a story by hand has not broken anything by taking over.
-        let counts_take_over = !is_told_by_hand(world);
+        let counts_take_over = !is_played_by_hand(world);
         let is_fault = |event: &Event| {
             matches!(
                 event.kind,

@@ -214,7 +214,7 @@ fn consequence_of_fault(
         return Some(rival);
     }
     let mut cells = logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
-    cells.any(|cell| cell.look == EntryStyle::Replaced).then_some(LogClaim::Overwrites)
+    cells.any(|cell| cell.style == EntryStyle::Replaced).then_some(LogClaim::Overwrites)
 }
 
 /// Summarises a run that has a leader and has had no fault, although messages may have been late.

@@ -167,8 +167,8 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Summary {
     let summary = match &guarantee.disagreement {
         Some(fork) => {
             let [(_, first_command), _] = &fork.sides;
-            let client_was_answered = fork.told && run::is_log(world);
-            Summary::titled(Verdict::Disagree { position: fork.place, sides: fork.sides.clone() })
+            let client_was_answered = fork.was_answered && run::is_log(world);
+            Summary::titled(Verdict::Disagree { position: fork.index, sides: fork.sides.clone() })
                 .with_emphasis(Some(Verdict::Violated(guarantee.name)))
                 .with_emphasis(leaderless::divergence_reason(world))
                 .with_body(client_was_answered.then(|| Verdict::Answered(first_command.clone())))

@@ -9,7 +9,7 @@ use consensus_engine::diagnosis::stall::{Progress, Repair, RootCause, Stall};
 use consensus_engine::diagnosis::{Cause, Diagnosis};
 use consensus_engine::scenario::Verb;
 use consensus_engine::simulation::World;
-use consensus_views::claims::{LiarClaim, NodeClaim, StallClaim, Verdict};
+use consensus_views::claims::{ByzantineClaim, NodeClaim, StallClaim, Verdict};
 use consensus_views::setup::setting_words::with_labels;
 use consensus_views::state::names::name_commands;
 use consensus_views::state::{origin, run, violation};
@@ -31,7 +31,7 @@ pub(super) fn summary(situation: Situation<'_>, stall: Stall) -> Summary {
     let ending =
         if has_button_for_each(&stall.repairs) { &stall.explanation.outlook } else { &stall.explanation.ending };
     let summary = summary
-        .with_body(mention_byzantine.then(|| LiarClaim::Lie(world.byzantine_nodes())))
+        .with_body(mention_byzantine.then(|| ByzantineClaim::Equivocate(world.byzantine_nodes())))
         .with_body(quote(world, ending))
         .with_suggestions(suggest_repairs(world, &stall))
         .with_suggestions(suggest_randomised_log(world, &stall));

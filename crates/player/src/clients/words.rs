@@ -80,7 +80,7 @@ pub fn unreadable(cause: &str) -> String {
 /// Reports the progress of the search for a linearization.
 pub fn searching(progress: Progress) -> String {
     let [passed, total] = [progress.passed, progress.operations].map(|number| thousands(number as usize));
-    let percent = progress.steps * 100 / progress.most_steps.max(1);
+    let percent = progress.steps * 100 / progress.max_steps.max(1);
     format!(
         "Searching for a linearization: at operation {passed} of {total}, with {percent}% of the allowed steps used."
     )

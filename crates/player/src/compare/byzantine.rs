@@ -17,23 +17,23 @@ const US_PER_MS: u64 = 1000;
 
 /// Returns the scenario's Byzantine nodes and their start time, or `None` if all nodes are honest.
 pub(super) fn of(scenario: &Scenario) -> Option<ByzantineConfig> {
-    ByzantineConfig::read(&scenario.setup()).ok().filter(|liars| !liars.nodes.is_empty())
+    ByzantineConfig::read(&scenario.setup()).ok().filter(|byzantine| !byzantine.nodes.is_empty())
 }
 
 /// Returns the first node that leads at or after the start of the Byzantine fault, if that node is Byzantine.
 pub(super) fn byzantine_leader(scenario: &Scenario) -> Option<NodeId> {
-    let liars = of(scenario)?;
-    let (leader, _) = first_leader_since(scenario.clone(), liars.from_us, &FaultRoles::default())?;
-    liars.nodes.contains(leader).then_some(leader)
+    let byzantine = of(scenario)?;
+    let (leader, _) = first_leader_since(scenario.clone(), byzantine.from_us, &FaultRoles::default())?;
+    byzantine.nodes.contains(leader).then_some(leader)
 }
 
 /// Moves the Byzantine fault from `old_leader` to the node that leads in `scenario`. The other Byzantine nodes and the
 /// nodes that hear each twin are rotated by the same offset. The script's faults follow `roles`.
 pub(super) fn moved_to_leader(mut scenario: Scenario, old_leader: NodeId, roles: &FaultRoles) -> Scenario {
-    let Some(liars) = of(&scenario) else { return scenario };
+    let Some(byzantine) = of(&scenario) else { return scenario };
     let mut honest = scenario.clone();
-    setup::liars::remove(&mut honest);
-    let Some((leader, from_us)) = first_leader_since(honest, liars.from_us, roles) else { return scenario };
+    setup::byzantine::remove(&mut honest);
+    let Some((leader, from_us)) = first_leader_since(honest, byzantine.from_us, roles) else { return scenario };
     let nodes = scenario.nodes;
     let rotate = |node: NodeId| NodeId((node.0 + nodes + leader.0 - old_leader.0) % nodes);
     let first_byzantine = rotate(NodeId(scenario.setup().integer(FIRST_LIAR.name) as u8));

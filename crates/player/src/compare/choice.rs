@@ -5,7 +5,7 @@ use super::{Kind, byzantine, faults};
 use consensus_engine::protocol::{NodeId, SettingsError};
 use consensus_engine::scenario::{LEADER, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_views::setup::liars::NoLeaderError;
+use consensus_views::setup::byzantine::NoLeaderError;
 use consensus_views::setup::{self, OPENING_US};
 use thiserror::Error;
 
@@ -28,7 +28,7 @@ pub enum FaultChoice {
     /// An adversary chooses the delays of an asynchronous network, or of each network that is compared.
     Adversary,
     /// The leader is Byzantine.
-    Liar,
+    Byzantine,
     None,
 }
 
@@ -46,7 +46,7 @@ pub enum FaultChoiceError {
 
 impl FaultChoice {
     const ALL: [FaultChoice; 7] =
-        [Self::Own, Self::Crash, Self::Partition, Self::Unstable, Self::Adversary, Self::Liar, Self::None];
+        [Self::Own, Self::Crash, Self::Partition, Self::Unstable, Self::Adversary, Self::Byzantine, Self::None];
 
     /// Returns the identifier of this choice in a URL.
     pub fn id(self) -> &'static str {
@@ -56,7 +56,7 @@ impl FaultChoice {
             Self::Partition => "partition",
             Self::Unstable => "unstable",
             Self::Adversary => "adversary",
-            Self::Liar => "liar",
+            Self::Byzantine => "liar",
             Self::None => "none",
         }
     }
@@ -75,7 +75,7 @@ impl FaultChoice {
             // This choice sets the network model, which a comparison of networks varies itself.
             Self::Unstable => kind != Kind::Networks && scenario.nodes > 1,
             Self::Adversary => scenario.nodes > 1,
-            Self::Liar => setup::liars::are_possible(scenario),
+            Self::Byzantine => setup::byzantine::are_possible(scenario),
             Self::Crash | Self::None => true,
         };
         let mut offered: Vec<_> = Self::ALL.into_iter().filter(is_offered).collect();
@@ -102,7 +102,7 @@ impl FaultChoice {
             opens_at_us: Some(OPENING_US),
             ..setup::scenario_in_model(original.protocol, model, original.nodes, original.seed)
         };
-        setup::liars::remove(&mut scenario);
+        setup::byzantine::remove(&mut scenario);
         // The default script holds the network model's late messages, which only `Unstable` needs.
         if self != Self::Unstable {
             scenario.script.clear();
@@ -115,11 +115,11 @@ impl FaultChoice {
                 setup::insert_step(&mut scenario, FAULT_START_US + PARTITION_DURATION_US, Verb::Heal);
             }
             Self::Adversary => setup::insert_step(&mut scenario, FAULT_START_US, Verb::StartAdversary),
-            Self::Liar => {
+            Self::Byzantine => {
                 // Simulate the start of the run, to find out which node leads.
                 let mut session = Session::try_new(scenario)?;
                 session.advance(OPENING_US);
-                return Ok(setup::liars::with_lying_leader(&session)?);
+                return Ok(setup::byzantine::with_byzantine_leader(&session)?);
             }
             Self::Own | Self::Unstable | Self::None => {}
         }

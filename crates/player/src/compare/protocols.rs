@@ -20,7 +20,7 @@ use consensus_views::setup::restart::is_authored;
 fn candidates(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
     let example =
         |family: Family| family.protocols().find(|protocol| protocol.model().leadership != LeaderModel::Fixed);
-    let other_fault_models = [Family::Liars, Family::WithoutCrashes].into_iter().filter_map(example);
+    let other_fault_models = [Family::Byzantine, Family::WithoutCrashes].into_iter().filter_map(example);
     let randomised = if has_adversary(scenario) { example(Family::Coins) } else { None };
     let mut protocols: Vec<_> = comparison::protocols().collect();
     for protocol in other_fault_models.chain([scenario.protocol]).chain(randomised) {

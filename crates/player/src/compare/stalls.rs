@@ -62,7 +62,7 @@ pub enum Reason {
     /// No node leads, and each delivery needs a message from every node.
     AwaitsAll,
     /// This node leads the highest epoch, and is Byzantine.
-    Lies(NodeId),
+    Equivocates(NodeId),
     /// Experiments have found another cause. Holds its description.
     Found(String),
 }
@@ -95,7 +95,7 @@ impl Reason {
         if !has_quorum(leader) {
             Reason::NoQuorum(leader)
         } else if world.byzantine_nodes().contains(leader) {
-            Reason::Lies(leader)
+            Reason::Equivocates(leader)
         } else if state.committed < state.last {
             Reason::Uncommitted(leader)
         } else {

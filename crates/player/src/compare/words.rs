@@ -56,7 +56,7 @@ pub fn choice(choice: FaultChoice) -> &'static str {
         FaultChoice::Partition => "minority cut off",
         FaultChoice::Unstable => "unstable network",
         FaultChoice::Adversary => "adversary",
-        FaultChoice::Liar => "Byzantine leader",
+        FaultChoice::Byzantine => "Byzantine leader",
         FaultChoice::None => "none",
     }
 }
@@ -511,7 +511,7 @@ fn reason(reason: &Reason) -> String {
         Reason::NoLeader => "No running node leads.".to_owned(),
         Reason::OpenEpoch => "This log grows only at the end of an epoch.".to_owned(),
         Reason::AwaitsAll => "Each delivery waits for a message from every node.".to_owned(),
-        Reason::Lies(leader) => format!("The leader {leader} is Byzantine."),
+        Reason::Equivocates(leader) => format!("The leader {leader} is Byzantine."),
         Reason::NoQuorum(leader) => format!("{leader} still leads, but reaches no quorum."),
         Reason::Uncommitted(leader) => format!("{leader} leads, and waits for a quorum to acknowledge its entries."),
         Reason::NoRequest(leader) => format!("{leader} leads, and waits for a client’s next request to reach it."),

@@ -42,7 +42,7 @@ impl Cell {
     }
 
     fn trial_without_adversary(self) -> Trial {
-        Trial { cell: self, adversary: false, liar: false }
+        Trial { cell: self, adversary: false, byzantine: false }
     }
 }
 
@@ -51,7 +51,7 @@ impl Trial {
     pub fn point(self) -> Point {
         let Cell { protocol, model, crash } = self.cell;
         let promise = self.cell.promise();
-        if (self.liar && !protocol.tolerates_byzantine_faults()) || promise.safety == Safety::NoAgreement {
+        if (self.byzantine && !protocol.tolerates_byzantine_faults()) || promise.safety == Safety::NoAgreement {
             return Point::Disagreement;
         }
         if crash && matches!(promise.needs, Needs::Sequencer | Needs::AllNodes) {
@@ -81,10 +81,10 @@ impl Trial {
     /// Returns the scenario for `seed`, with playback set to start shortly before the interesting part.
     fn example_with_seed(self, seed: u64) -> Scenario {
         let mut scenario = self.scenario(seed);
-        let has_fault = self.cell.crash || self.adversary || self.liar;
+        let has_fault = self.cell.crash || self.adversary || self.byzantine;
         scenario.opens_at_us = if !has_fault || self.cell.protocol.problem == Problem::Consensus {
             setup::opens_at(&scenario)
-        } else if self.liar {
+        } else if self.byzantine {
             Some(super::byzantine_from(&scenario) - BYZANTINE_LEAD_IN_US)
         } else {
             Some(setup::OPENING_US)
@@ -100,7 +100,7 @@ impl Trial {
         advance(&mut world, self.span());
         match self.point() {
             Point::Disagreement => world.monitor().violated().is_some(),
-            _ if self.liar => true,
+            _ if self.byzantine => true,
             // The adversary should be seen to depose a leader.
             Point::HeldUp => measure_progress(&world) == initial_progress && world.leaderships().len() > 1,
             Point::LiveLeaderSuspected => {

@@ -86,7 +86,7 @@ pub struct Trial {
     cell: Cell,
     adversary: bool,
     /// Whether the leader becomes Byzantine.
-    liar: bool,
+    byzantine: bool,
 }
 
 /// The results of a cell's runs, one per seed.
@@ -127,7 +127,7 @@ impl Cell {
     }
 
     /// Returns the maximum progress, which a curve reaches if all goes well.
-    pub fn most(self) -> u64 {
+    pub fn max(self) -> u64 {
         let clients = setup::scenario_in_model(self.protocol, self.model, NODES, 1).clients;
         clients.map_or(NODES.into(), |clients| u64::from(clients.count) * u64::from(OPERATIONS))
     }
@@ -139,7 +139,7 @@ impl Cell {
 
     /// Returns the trial for this cell. `adversary` is ignored unless the model is asynchronous.
     pub fn trial(self, adversary: bool) -> Trial {
-        Trial { cell: self, adversary: adversary && self.model == Model::Asynchronous, liar: false }
+        Trial { cell: self, adversary: adversary && self.model == Model::Asynchronous, byzantine: false }
     }
 }
 
@@ -150,8 +150,8 @@ impl Trial {
     }
 
     /// Returns this trial with or without a Byzantine leader. `liar` is ignored if the protocol does not support one.
-    pub fn with_liar(self, liar: bool) -> Trial {
-        Trial { liar: liar && self.cell.protocol.allows_byzantine_nodes(), ..self }
+    pub fn with_byzantine(self, byzantine: bool) -> Trial {
+        Trial { byzantine: byzantine && self.cell.protocol.allows_byzantine_nodes(), ..self }
     }
 
     /// Returns the time from which the adversary chooses the delays, µs, if there is one.
@@ -175,11 +175,11 @@ impl Trial {
     fn scenario(self, seed: u64) -> Scenario {
         let mut scenario = setup::scenario_in_model(self.cell.protocol, self.cell.model, NODES, seed);
         let byzantine_from = byzantine_from(&scenario);
-        let liar = self.liar.then(|| fault_target(&scenario, byzantine_from));
+        let byzantine = self.byzantine.then(|| fault_target(&scenario, byzantine_from));
         if let Some(at) = self.cell.crash_at() {
-            let node = if let Some(liar) = liar {
+            let node = if let Some(byzantine) = byzantine {
                 // Crash the node that precedes the Byzantine one, so that the two faults hit different nodes.
-                NodeId((liar.0 + NODES - 1) % NODES)
+                NodeId((byzantine.0 + NODES - 1) % NODES)
             } else if self.adversary && self.cell.protocol.problem == Problem::Consensus {
                 // Spare the proposers: the adversary needs two of them, so that their ballots preempt each other.
                 NodeId(1)
@@ -188,8 +188,8 @@ impl Trial {
             };
             setup::insert_step(&mut scenario, at, Verb::Crash { node });
         }
-        if let Some(liar) = liar {
-            setup::liars::add(&mut scenario, liar, byzantine_from / 1000);
+        if let Some(byzantine) = byzantine {
+            setup::byzantine::add(&mut scenario, byzantine, byzantine_from / 1000);
         }
         if let Some(at) = self.adversary_from() {
             setup::insert_step(&mut scenario, at, Verb::StartAdversary);
@@ -214,7 +214,7 @@ impl Trial {
         // The time limit can be later than the end of the curve.
         let is_slowed = self.adversary && self.cell.protocol.problem != Problem::Replication;
         advance(&mut world, if is_slowed { ADVERSARY_LIMIT_US } else { LIMIT_US });
-        let is_unfinished = |world: &World| run::is_log(world) && measure_progress(world) < self.cell.most();
+        let is_unfinished = |world: &World| run::is_log(world) && measure_progress(world) < self.cell.max();
         if is_unfinished(&world) && !stall::is_stalled(&world) {
             while is_unfinished(&world) && world.now() < SLOW_LIMIT_US && world.step() {}
         }
@@ -232,7 +232,7 @@ impl Trial {
             property.liveness && !matches!(property.status, Status::Holds | Status::NotPromised { .. })
         };
         match self.cell.protocol.problem {
-            Problem::Replication => measure_progress(world) == self.cell.most(),
+            Problem::Replication => measure_progress(world) == self.cell.max(),
             // Counting would be wrong here: the others need not deliver every message of a crashed node.
             Problem::Consensus | Problem::Broadcast => !properties.iter().any(is_unmet),
         }
@@ -328,14 +328,14 @@ pub struct Map {
     /// The finished runs of that cell.
     runs: Vec<Run>,
     adversary: bool,
-    liar: bool,
+    byzantine: bool,
 }
 
 impl Map {
     /// Returns a map without results.
     pub fn new(crash: bool) -> Map {
         let cells = Cell::all(crash).map(|cell| (cell, None)).collect();
-        Map { cells, cell_index: 0, next_seed: 1, runs: Vec::new(), adversary: false, liar: false }
+        Map { cells, cell_index: 0, next_seed: 1, runs: Vec::new(), adversary: false, byzantine: false }
     }
 
     /// Returns a map without results, in whose asynchronous column an adversary chooses the delays.
@@ -344,15 +344,15 @@ impl Map {
     }
 
     /// Returns this map with a Byzantine leader, keeping only the protocols that support one.
-    pub fn with_liar(mut self) -> Map {
+    pub fn with_byzantine(mut self) -> Map {
         self.cells.retain(|(cell, _)| cell.protocol.allows_byzantine_nodes());
-        Map { liar: true, ..self }
+        Map { byzantine: true, ..self }
     }
 
     /// Computes one run. Returns whether there is more to do.
     pub fn advance(&mut self) -> bool {
         let Some((cell, results)) = self.cells.get_mut(self.cell_index) else { return false };
-        let trial = cell.trial(self.adversary).with_liar(self.liar);
+        let trial = cell.trial(self.adversary).with_byzantine(self.byzantine);
         let (run, world) = trial.run(self.next_seed).unzip();
         self.runs.extend(run);
         if self.next_seed < SEEDS {

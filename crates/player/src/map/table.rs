@@ -17,16 +17,16 @@ pub enum Column {
     /// An asynchronous network whose delays an adversary chooses.
     Adversary,
     /// A synchronous network and a Byzantine leader that equivocates. No node crashes.
-    Liar,
+    Byzantine,
 }
 
 impl Column {
     pub const ALL: [Column; 5] =
-        [Column::Synchronous, Column::PartiallySynchronous, Column::Random, Column::Adversary, Column::Liar];
+        [Column::Synchronous, Column::PartiallySynchronous, Column::Random, Column::Adversary, Column::Byzantine];
 
     fn model(self) -> Model {
         match self {
-            Column::Synchronous | Column::Liar => Model::Synchronous,
+            Column::Synchronous | Column::Byzantine => Model::Synchronous,
             Column::PartiallySynchronous => Model::PartiallySynchronous,
             Column::Random | Column::Adversary => Model::Asynchronous,
         }
@@ -78,7 +78,7 @@ impl Row {
 
     /// Returns this row's square in `column`, or `None` in the Byzantine column if the protocol does not support that.
     pub fn square(self, column: Column, crash: bool) -> Option<Square> {
-        let is_byzantine = column == Column::Liar;
+        let is_byzantine = column == Column::Byzantine;
         if is_byzantine && !self.first.allows_byzantine_nodes() {
             return None;
         }
@@ -122,7 +122,7 @@ impl Square {
     /// Returns the configuration that runs `protocol` under this square's conditions.
     pub fn trial(self, protocol: &'static AnyProtocol) -> Trial {
         let cell = Cell { protocol, model: self.column.model(), crash: self.crash };
-        cell.trial(self.column == Column::Adversary).with_liar(self.column == Column::Liar)
+        cell.trial(self.column == Column::Adversary).with_byzantine(self.column == Column::Byzantine)
     }
 
     /// Returns the theoretical guarantees, assuming that no node is Byzantine.
@@ -165,7 +165,7 @@ impl Square {
         };
 
         // The fixed workload takes half the time axis, so clients that never stop get twice as far.
-        let fixed_workload = trial.cell.most();
+        let fixed_workload = trial.cell.max();
         let expected_progress = if is_single_decision { fixed_workload } else { 2 * fixed_workload };
         Some(Outcome { verdict, curve, top: expected_progress.max(final_progress) })
     }
@@ -176,7 +176,7 @@ impl Square {
         Map {
             cells,
             adversary: self.column == Column::Adversary,
-            liar: self.column == Column::Liar,
+            byzantine: self.column == Column::Byzantine,
             ..Map::new(self.crash)
         }
     }

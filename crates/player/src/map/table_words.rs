@@ -23,7 +23,7 @@ pub fn column(column: Column) -> [&'static str; 3] {
         Column::PartiallySynchronous => ["Partially synchronous", "Partially sync.", "eventually on time"],
         Column::Random => ["Asynchronous", "Async., random", "random delays"],
         Column::Adversary => ["Asynchronous", "Async., adver\u{ad}sary", "an adversary’s delays"],
-        Column::Liar => ["Byzantine leader", "Byzan\u{ad}tine", "on time, no crash"],
+        Column::Byzantine => ["Byzantine leader", "Byzan\u{ad}tine", "on time, no crash"],
     }
 }
 
@@ -81,12 +81,12 @@ pub fn theorem(square: Square) -> &'static str {
     let protocol = square.row.first;
     let promise = square.promise();
     match (square.column, promise.safety, promise.progress) {
-        (Column::Liar, ..) if protocol.tolerates_byzantine_faults() => {
+        (Column::Byzantine, ..) if protocol.tolerates_byzantine_faults() => {
             "With at least 3f + 1 nodes, any two quorums share an honest node, so f Byzantine nodes cannot make the logs diverge. The honest nodes \
              replace a leader that makes no progress. The paper’s signed proofs are left out: Byzantine nodes here equivocate, \
              but forge no report."
         }
-        (Column::Liar, ..) => {
+        (Column::Byzantine, ..) => {
             "Two majorities may share only one node. If that node equivocates, they can commit different commands, although every \
              message is on time."
         }

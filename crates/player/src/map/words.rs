@@ -56,7 +56,7 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
 /// Describes the guarantees for a trial, taking a Byzantine leader into account.
 pub fn promise_of(trial: Trial) -> String {
     let Cell { protocol, crash, .. } = trial.cell;
-    if !trial.liar {
+    if !trial.byzantine {
         return promise(protocol, trial.cell.promise());
     }
     if !protocol.tolerates_byzantine_faults() {
@@ -74,7 +74,7 @@ pub fn promise_of(trial: Trial) -> String {
 
 /// Returns the label of the link to a trial's example run.
 pub fn point_of(trial: Trial) -> &'static str {
-    if trial.liar { "Watch the leader equivocate" } else { point(trial.point()) }
+    if trial.byzantine { "Watch the leader equivocate" } else { point(trial.point()) }
 }
 
 /// Returns the strongest guarantee of a broadcast.

@@ -237,7 +237,7 @@ pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
     let before = player.session.world().interventions().len();
     let mut outcome = Outcome::NoEffect;
     for action in &with_last_crash_restarted_first(player.session.world(), actions) {
-        if let Some(reason) = player.refuses(action) {
+        if let Some(reason) = player.rejection(action) {
             outcome = Outcome::Forbidden(reason);
             break;
         }
@@ -249,7 +249,7 @@ pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
     if group.len() > 1 {
         player.changes.groups.push(Group { interventions: group.to_vec(), description: None });
     }
-    if outcome == Outcome::Changed && player.tells_story() {
+    if outcome == Outcome::Changed && player.is_story() {
         player.pause();
         player.rest();
     }
@@ -304,7 +304,7 @@ pub fn start_again(player: &mut Player) -> Result<(), StartError> {
 pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scenario) -> Result<(), StartError> {
     player.finish_replay();
     let next = change(&restart::without_faults(player.original_scenario()));
-    let stays_by_hand = player.tells_story() && next.network.model != Model::Synchronous;
+    let stays_by_hand = player.is_story() && next.network.model != Model::Synchronous;
     start_saving_faults(player, &next, Player::start_at_opening)?;
     if stays_by_hand { start_blank(player) } else { Ok(()) }
 }

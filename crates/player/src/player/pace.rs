@@ -81,7 +81,7 @@ impl Pace {
         if self.examined != world.events() {
             self.examined = world.events();
             self.busy = flights::busy(world);
-            self.min_factor = network::least_pace(world);
+            self.min_factor = network::min_pace(world);
         }
         let is_idle = !self.busy && !request_in_flight && !world.network().manual();
         let has_leader = run::recent_leaderships(world).any(|leadership| leadership.to.is_none());

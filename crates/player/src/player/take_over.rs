@@ -40,7 +40,7 @@ pub fn offers_blank(player: &Player) -> bool {
 /// Returns the step that sends a typed command. In a story that is told by hand, its client never sends it again.
 pub fn proposal(player: &Player, typed: &str, node: Option<NodeId>) -> Result<Verb, CommandError> {
     Ok(match input::proposal(player.session.world(), typed, node)? {
-        Verb::Propose { node, value } if player.tells_story() => Verb::ProposeOnce { node, value },
+        Verb::Propose { node, value } if player.is_story() => Verb::ProposeOnce { node, value },
         verb => verb,
     })
 }

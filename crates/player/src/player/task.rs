@@ -3,11 +3,11 @@
 
 use super::watch::Watch;
 use super::{DEFAULT_SPEED_INDEX, Player, SPEEDS};
-use consensus_engine::evaluation::Stretches;
+use consensus_engine::evaluation::Intervals;
 use consensus_engine::learning::Challenge;
 use consensus_engine::scenario::{Action, Condition};
 use consensus_engine::session::Session;
-use consensus_views::setup::by_hand::is_told_by_hand;
+use consensus_views::setup::by_hand::is_played_by_hand;
 use std::rc::Rc;
 
 /// The longest real time that a learner should wait for the run to answer a lesson's question, s.
@@ -37,8 +37,8 @@ impl Player {
     }
 
     /// Returns whether the visitor tells a story by hand. Each action then takes effect at once, without playback.
-    pub fn tells_story(&self) -> bool {
-        !self.has_task() && is_told_by_hand(self.session.world())
+    pub fn is_story(&self) -> bool {
+        !self.has_task() && is_played_by_hand(self.session.world())
     }
 
     /// Returns whether the current challenge, if there is one, allows interventions of this kind.
@@ -47,13 +47,13 @@ impl Player {
     }
 
     /// Returns why the current challenge rejects an intervention, or `None` if it is allowed.
-    pub fn refuses(&self, action: &Action) -> Option<String> {
+    pub fn rejection(&self, action: &Action) -> Option<String> {
         let challenge = self.task.challenge.as_ref()?;
         let world = self.session.world();
         if world.events() < self.task.first_move {
             return Some(challenge.too_early());
         }
-        challenge.refuses(action, world.interventions())
+        challenge.rejection(action, world.interventions())
     }
 
     /// Watches `conditions`: the view reports which of them have been met, and playback stops when all have.
@@ -63,8 +63,8 @@ impl Player {
     }
 
     /// Returns each watched subcondition that must hold for a duration, with the intervals in which it has held.
-    pub fn stretches(&self) -> impl Iterator<Item = (&Condition, Stretches)> {
-        self.watch.stretches()
+    pub fn intervals(&self) -> impl Iterator<Item = (&Condition, Intervals)> {
+        self.watch.intervals()
     }
 
     /// Skips ahead until every watched condition has been met.

@@ -1,7 +1,7 @@
 //! Tracks the conditions that a lesson or a challenge waits for, such as "a leader is elected". Playback stops once
 //! each of them has held at some point.
 
-use consensus_engine::evaluation::{Evaluation, Stretches, holds};
+use consensus_engine::evaluation::{Evaluation, Intervals, holds};
 use consensus_engine::scenario::Condition;
 use consensus_engine::session::Session;
 
@@ -56,8 +56,8 @@ impl Watch {
     }
 
     /// Returns each subcondition that must hold for a duration, with the intervals in which it has held so far.
-    pub fn stretches(&self) -> impl Iterator<Item = (&Condition, Stretches)> {
-        self.evaluations.iter().flat_map(Evaluation::stretches)
+    pub fn intervals(&self) -> impl Iterator<Item = (&Condition, Intervals)> {
+        self.evaluations.iter().flat_map(Evaluation::intervals)
     }
 
     /// Returns the longest duration that a condition asks for, µs.

@@ -61,7 +61,7 @@ impl Clock {
             over: over && session.at_head(),
             by_hand: world.network().manual(),
             refused: match world.ended() {
-                Some(EndReason::Refused(message) | EndReason::Unmet(message)) => Some(message.clone()),
+                Some(EndReason::Rejected(message) | EndReason::Unmet(message)) => Some(message.clone()),
                 _ => None,
             },
             quiet: status.quiet,

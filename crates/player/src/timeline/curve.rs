@@ -50,12 +50,12 @@ pub struct Disruption {
     pub from: u64,
     /// The end of the interval, or the latest simulated time if it is still open.
     pub to: u64,
-    pub kind: StretchKind,
+    pub kind: DisruptionKind,
 }
 
 /// Why the network can prevent progress in an interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StretchKind {
+pub enum DisruptionKind {
     /// The delay bound Δ does not hold: the network is unstable, or a fault such as a cut suspends the bound.
     Unstable,
     /// An adversary schedules the messages.
@@ -74,7 +74,7 @@ pub struct ProgressChart {
     /// The points of the step curve, as (time, number of committed commands).
     pub steps: Vec<(u64, u64)>,
     pub marks: Vec<Mark>,
-    pub stretches: Vec<Disruption>,
+    pub disruptions: Vec<Disruption>,
     /// The global stabilisation time: the end of the last unstable interval. It is `None` while that interval lasts,
     /// and in runs that are not about message delays.
     pub gst: Option<u64>,
@@ -129,7 +129,7 @@ impl ProgressChart {
             head: end,
             steps: downsample(steps, span),
             marks: recent_marks(head),
-            stretches: disrupted_intervals(head, end),
+            disruptions: disrupted_intervals(head, end),
             gst: match head.gst(end) {
                 Some(gst) if is_about_delays(head) => Some(gst),
                 _ => None,
@@ -143,7 +143,7 @@ impl ProgressChart {
     /// Removes what `viewer` cannot know: the events of other nodes, and the state of the network.
     pub(crate) fn restrict_to(&mut self, viewer: NodeId) {
         self.marks.retain(|mark| mark.node == viewer && !mark.kind.concerns_all());
-        self.stretches.clear();
+        self.disruptions.clear();
         self.gst = None;
     }
 }
@@ -205,13 +205,13 @@ fn disrupted_intervals(world: &World, end: u64) -> Vec<Disruption> {
 
     let mut intervals: Vec<Disruption> = Vec::new();
     for period in unstable {
-        let next = interval(period, StretchKind::Unstable);
+        let next = interval(period, DisruptionKind::Unstable);
         match intervals.last_mut() {
             Some(last) if next.from <= last.to => last.to = last.to.max(next.to),
             _ => intervals.push(next),
         }
     }
-    intervals.extend(world.adversary_periods().iter().map(|period| interval(*period, StretchKind::Adversary)));
+    intervals.extend(world.adversary_periods().iter().map(|period| interval(*period, DisruptionKind::Adversary)));
     intervals
 }
 
@@ -315,14 +315,14 @@ mod tests {
         let seen = |session: &mut Session, at| {
             session.advance(at);
             let story = story(session, at, &mut StoryCache::default());
-            (story.stretches.iter().map(|period| (period.from, period.to)).collect::<Vec<_>>(), story.gst)
+            (story.disruptions.iter().map(|period| (period.from, period.to)).collect::<Vec<_>>(), story.gst)
         };
         assert_eq!(seen(&mut session, 2_000_000), (vec![], None));
         assert_eq!(seen(&mut session, 3_000_000), (vec![(2_200_000, 3_000_000)], None));
         assert_eq!(seen(&mut session, 4_000_000), (vec![(2_200_000, 3_200_000)], Some(3_200_000)));
         assert!(session.perform(setup::destabilize(session.world()).unwrap()));
-        let (stretches, gst) = seen(&mut session, 5_000_000);
-        assert_eq!((stretches.len(), gst), (2, None));
+        let (disruptions, gst) = seen(&mut session, 5_000_000);
+        assert_eq!((disruptions.len(), gst), (2, None));
     }
 
     #[test]

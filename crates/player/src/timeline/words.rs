@@ -1,6 +1,6 @@
 //! The user-facing text of the timeline at the bottom of the page: its playback controls, progress chart and branches.
 
-use crate::timeline::curve::{MarkKind, StretchKind};
+use crate::timeline::curve::{DisruptionKind, MarkKind};
 use crate::timeline::goal::Goal;
 use consensus_engine::protocol::{NodeId, Problem};
 
@@ -52,11 +52,11 @@ pub fn mark(kind: MarkKind, node: NodeId) -> String {
 pub const GST: &str = "GST";
 
 /// Returns the label of an interval in which the network can prevent progress.
-pub fn stretch(kind: StretchKind) -> &'static str {
+pub fn disruption(kind: DisruptionKind) -> &'static str {
     match kind {
         // The label must also fit a pause or a changed clock, which leave the network stable.
-        StretchKind::Unstable => "Δ suspended",
-        StretchKind::Adversary => "adversary",
+        DisruptionKind::Unstable => "Δ suspended",
+        DisruptionKind::Adversary => "adversary",
     }
 }
 

@@ -49,7 +49,7 @@ impl Conflict {
                 at(words::LINKS, "Only the random scheduler keeps messages in order.".to_owned())
             }
             ScenarioError::Settings(error) => Some(Conflict::of_message(scenario, &error.to_string())),
-            error => Some(Conflict { label: None, message: words::refusal(&error.to_string()) }),
+            error => Some(Conflict { label: None, message: words::rejection(&error.to_string()) }),
         }
     }
 
@@ -99,8 +99,8 @@ impl NoEffect {
         if value(scenario, setting.name)? == setting.default_value() {
             return None;
         }
-        let describes_liars = [FIRST_LIAR.name, LIE_FROM_MS.name, SECOND_FACE.name].contains(&setting.name);
-        if describes_liars && value(scenario, LIARS.name)? == SettingValue::Integer(0) {
+        let describes_byzantine = [FIRST_LIAR.name, LIE_FROM_MS.name, SECOND_FACE.name].contains(&setting.name);
+        if describes_byzantine && value(scenario, LIARS.name)? == SettingValue::Integer(0) {
             return Some(NoEffect {
                 message: "This has no effect while no node is Byzantine.",
                 offer: "Make one node Byzantine",
@@ -114,7 +114,7 @@ impl NoEffect {
                 remedy: |scenario| setup::set(scenario, LEASE_READS, SettingValue::Flag(true)),
             });
         }
-        if setting.name == LIE_FROM_MS.name { after_end(scenario, lies_from_us(scenario)) } else { None }
+        if setting.name == LIE_FROM_MS.name { after_end(scenario, byzantine_from_us(scenario)) } else { None }
     }
 }
 
@@ -125,7 +125,7 @@ pub fn value(scenario: &Scenario, name: &str) -> Option<SettingValue> {
     Some(given.map_or(declared.default_value(), |(_, value)| *value))
 }
 
-fn lies_from_us(scenario: &Scenario) -> u64 {
+fn byzantine_from_us(scenario: &Scenario) -> u64 {
     match value(scenario, LIE_FROM_MS.name) {
         Some(SettingValue::Integer(ms)) => ms * 1000,
         _ => 0,
@@ -150,7 +150,7 @@ fn after_end(scenario: &Scenario, at_us: u64) -> Option<NoEffect> {
         offer: "Make the run longer",
         remedy: |scenario| {
             let unstable_until = LateMessages::of(scenario).map_or(0, |late| late.from_us + late.for_us.unwrap_or(0));
-            let last_us = unstable_until.max(scenario.network.gst_us).max(lies_from_us(scenario));
+            let last_us = unstable_until.max(scenario.network.gst_us).max(byzantine_from_us(scenario));
             scenario.stop.at_us = Some((last_us + EFFECT_US).min(bounds::AT_MS * 1000));
         },
     })

@@ -90,7 +90,7 @@ impl Editor {
     }
 
     /// Returns why the last edit was rejected, if it was.
-    pub fn refusal(&self) -> Option<&str> {
+    pub fn rejection(&self) -> Option<&str> {
         self.edit_error.as_deref()
     }
 

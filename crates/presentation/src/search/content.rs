@@ -127,8 +127,8 @@ impl Index {
     }
 
     /// Adds a screen or a feature of the app, which the URL `address` opens.
-    pub fn add_place(&mut self, title: &str, description: &str, keywords: &str, address: &str) {
-        let item = Item::new(Kind::Place, Target::Address(address.to_owned()), title, description);
+    pub fn add_page(&mut self, title: &str, description: &str, keywords: &str, address: &str) {
+        let item = Item::new(Kind::Page, Target::Address(address.to_owned()), title, description);
         self.add(item.with_keywords(keywords));
     }
 

@@ -7,7 +7,7 @@ use super::tokens;
 #[non_exhaustive]
 pub enum Kind {
     /// A screen or a feature of the app.
-    Place,
+    Page,
     /// A glossary term.
     Term,
     Lesson,
@@ -28,7 +28,7 @@ impl Kind {
     /// Returns the score bonus for this kind, which ranks the more general of two equal matches first.
     pub(super) fn bonus(self) -> u32 {
         match self {
-            Kind::Place => 400,
+            Kind::Page => 400,
             Kind::Term => 380,
             Kind::Lesson | Kind::Protocol => 340,
             Kind::Practice => 320,
@@ -164,7 +164,7 @@ impl Item {
             }
             // Protocols that share a lower layer have identical lines of pseudocode.
             (Target::Line { .. }, Target::Line { .. }) => self.text == other.text,
-            (target, other_target) => target == other_target && (self.kind != Kind::Place || self.title == other.title),
+            (target, other_target) => target == other_target && (self.kind != Kind::Page || self.title == other.title),
         }
     }
 }

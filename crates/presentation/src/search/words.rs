@@ -42,7 +42,7 @@ pub(super) const RUN_SETTINGS: &[(&str, &str)] = &[
 /// Returns the label of a kind of hit.
 pub fn kind(kind: Kind) -> &'static str {
     match kind {
-        Kind::Place => "Page",
+        Kind::Page => "Page",
         Kind::Term => "Term",
         Kind::Lesson => "Lesson",
         Kind::Protocol => "Protocol",

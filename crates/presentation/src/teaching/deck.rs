@@ -33,7 +33,7 @@ pub mod words {
     pub const WITH_ANSWERS: &str = "Add a page with the answers to the slides";
 
     /// Formats the slide counter, such as "2 of 9". `slide` is zero-based.
-    pub fn place(slide: usize, slides: usize) -> String {
+    pub fn counter(slide: usize, slides: usize) -> String {
         format!("{} of {slides}", slide + 1)
     }
 
@@ -105,14 +105,14 @@ pub struct Deck {
 
 /// A cursor that points to the current slide of a deck.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct SlideLocation {
     pub deck: Rc<Deck>,
     /// The index into the deck's slides.
     pub slide: usize,
     pub entry: Entry,
 }
 
-impl Place {
+impl SlideLocation {
     /// Returns the current slide.
     pub fn shown(&self) -> &AnySlide {
         &self.deck.slides[self.slide]
@@ -124,8 +124,8 @@ impl Place {
     }
 
     /// Returns the cursor moved by `offset` slides, or `None` if that is outside the deck.
-    pub fn turned(&self, offset: isize, entry: Entry) -> Option<Place> {
+    pub fn turned(&self, offset: isize, entry: Entry) -> Option<SlideLocation> {
         let slide = self.slide.checked_add_signed(offset).filter(|slide| *slide < self.deck.slides.len())?;
-        Some(Place { deck: self.deck.clone(), slide, entry })
+        Some(SlideLocation { deck: self.deck.clone(), slide, entry })
     }
 }

@@ -65,7 +65,7 @@ pub trait Cluster {
         Vec::new()
     }
     /// Returns which twin of a Byzantine node sent the message in `slot`, 0 or 1.
-    fn message_face(&self, _slot: u32) -> u8 {
+    fn message_twin(&self, _slot: u32) -> u8 {
         0
     }
     /// Returns the contents of the message in `slot`, which `from` has sent. See [`Inspect::contents_of`].
@@ -89,7 +89,7 @@ pub trait Cluster {
     /// See [`Inspect::log_entry`].
     fn log_entry(&self, node: NodeId, index: u64) -> Option<LogEntry>;
     /// Makes a [Byzantine node](liars) start equivocating, if it is up and has not started yet.
-    fn begin_to_lie(&mut self, _node: NodeId) {}
+    fn turn_byzantine(&mut self, _node: NodeId) {}
     /// Returns the summary and the role of a Byzantine node's second twin.
     fn second_summary(&self, _node: NodeId) -> Option<(NodeSummary, NodeRole)> {
         None
@@ -336,8 +336,8 @@ impl<P: Inspect> Cluster for Nodes<P> {
         self.message(slot).data()
     }
 
-    fn message_face(&self, slot: u32) -> u8 {
-        self.message(slot).face()
+    fn message_twin(&self, slot: u32) -> u8 {
+        self.message(slot).twin()
     }
 
     fn message_contents(&self, from: NodeId, slot: u32) -> Contents {
@@ -372,9 +372,9 @@ impl<P: Inspect> Cluster for Nodes<P> {
         self.state(node)?.log_entry(index)
     }
 
-    fn begin_to_lie(&mut self, node: NodeId) {
+    fn turn_byzantine(&mut self, node: NodeId) {
         if let Some(state) = &mut self.members[node.index()].state {
-            state.begin_to_lie();
+            state.turn_byzantine();
         }
     }
 

@@ -73,7 +73,7 @@ pub trait ErasedProtocol: Send + Sync {
         out: &mut Vec<NumberedEffect>,
     ) -> u32;
     /// Returns whether `node` is [Byzantine](liars).
-    fn lies(&self, _node: NodeId) -> bool {
+    fn is_byzantine(&self, _node: NodeId) -> bool {
         false
     }
     /// Returns whether handlers can fail, as those of a [program](super::program) do.
@@ -152,7 +152,7 @@ pub struct Adopted {
 
 struct Handlers<P: Protocol> {
     config: P::Config,
-    liars: NodeSet,
+    byzantine: NodeSet,
     /// Whether the [invariants](Inspect::check_invariants) must hold: the protocol is correct, and no disk was lost.
     checks_invariants: bool,
     symmetry: Option<Symmetry<P>>,
@@ -167,7 +167,7 @@ pub fn build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn Erase
     Ok(Box::new(Handlers::<P> {
         symmetry: P::symmetry(&config),
         config,
-        liars: liars::ByzantineConfig::read(setup)?.nodes,
+        byzantine: liars::ByzantineConfig::read(setup)?.nodes,
         checks_invariants: setup.variant == "correct",
         states: Table::default(),
         disks: Table::default(),
@@ -180,8 +180,8 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
         P::INFO
     }
 
-    fn lies(&self, node: NodeId) -> bool {
-        self.liars.contains(node)
+    fn is_byzantine(&self, node: NodeId) -> bool {
+        self.byzantine.contains(node)
     }
 
     fn handle(

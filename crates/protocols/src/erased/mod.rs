@@ -11,7 +11,7 @@ pub mod program;
 pub mod table;
 
 use crate::protocol::liars::ByzantineConfig;
-use crate::protocol::two_faced::Twins;
+use crate::protocol::twins::Twins;
 use crate::protocol::*;
 use cluster::Cluster;
 use handlers::ErasedProtocol;

@@ -24,7 +24,7 @@ mod model;
 pub mod pseudocode;
 mod reductions;
 mod roles;
-pub mod two_faced;
+pub mod twins;
 mod types;
 
 pub use contents::*;
@@ -311,7 +311,7 @@ pub trait Message: Clone + Ord + Hash + Debug + Send + Sync + 'static {
         true
     }
     /// Returns which twin of a [Byzantine node](liars) sent the message, 0 or 1.
-    fn face(&self) -> u8 {
+    fn twin(&self) -> u8 {
         0
     }
 }
@@ -413,5 +413,5 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + Send + Sync + 'static {
     }
     /// Makes a [Byzantine node](liars) start equivocating. The engine implements this for every protocol that supports
     /// Byzantine nodes.
-    fn begin_to_lie(&mut self) {}
+    fn turn_byzantine(&mut self) {}
 }

@@ -13,7 +13,7 @@ pub fn find(world: &World) -> Option<Diagnosis> {
     if stalled_us < long_wait::threshold_us(world) {
         return None;
     }
-    Some(Diagnosis::pending(Cause::Liars, reason(world), world.byzantine_nodes()))
+    Some(Diagnosis::pending(Cause::Byzantine, reason(world), world.byzantine_nodes()))
 }
 
 /// Explains in one sentence why progress is not guaranteed with the current Byzantine nodes.
@@ -21,7 +21,7 @@ pub fn reason(world: &World) -> String {
     let byzantine = world.byzantine_nodes();
     let node_count = world.scenario().nodes;
     let verb = is_or_are(byzantine);
-    match world.too_many_liars() {
+    match world.too_many_byzantine() {
         Some(excess) => {
             format!("{} {verb} Byzantine, and progress is not promised with {}.", names(byzantine), excess.by)
         }

@@ -68,7 +68,7 @@ pub enum Cause {
     /// The protocol needs every node, and one is down, paused or cut off.
     NodeMissing,
     /// There are more Byzantine nodes than the protocol tolerates, or too few honest nodes are available.
-    Liars,
+    Byzantine,
     /// The leader has only entries of older epochs, which it commits together with one of its own.
     OlderEntry,
     /// The script of a manually scheduled run has ended, and only client retries still happen.
@@ -97,7 +97,7 @@ impl Cause {
             Cause::SequencerCutOff => "sequencer cut off",
             Cause::ShortTimeouts => "timeouts shorter than the delays",
             Cause::NodeMissing => "a node is missing",
-            Cause::Liars => "lying nodes",
+            Cause::Byzantine => "lying nodes",
             Cause::Duel => "duelling ballots",
             Cause::Outranked => "no higher number",
             Cause::SplitVotes => "votes split",

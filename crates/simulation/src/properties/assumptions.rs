@@ -39,7 +39,7 @@ pub enum Assumption {
     /// At most as many nodes crash as the protocol is configured for.
     AtMostF,
     /// A protocol of the synchronous model knows Δ.
-    DeltaIsTold,
+    DeltaIsKnown,
     /// A message arrives in the round that it belongs to.
     WithinItsRound,
 }
@@ -62,7 +62,7 @@ const TABLE: &[(Assumption, &str, &str)] = &[
     (LeaseClocks, "lease clocks", "Clocks never jump, and drift by no more than leases allow for (clock_drift_ppm)."),
     (StepsWithinDelta, "steps within Δ", "A node that is up takes its next step within Δ."),
     (AtMostF, "at most f crashes", "No more than f nodes are down."),
-    (DeltaIsTold, "known Δ", "The network is synchronous, and every node knows Δ."),
+    (DeltaIsKnown, "known Δ", "The network is synchronous, and every node knows Δ."),
     (WithinItsRound, "messages within their round", "A message arrives before its round is over."),
 ];
 

@@ -43,7 +43,7 @@ pub enum Condition {
     /// The value is decided, or some order of the next steps decides it.
     Possible(String),
     /// The number is within `least..=most`.
-    Number { of: Quantity, least: u64, most: u64 },
+    Number { of: Quantity, min: u64, max: u64 },
     /// `condition` evaluates to `held` for an uninterrupted interval of `for_us` between `from_us` and `to_us`.
     #[non_exhaustive]
     Lasting { condition: Box<Condition>, held: bool, for_us: u64, from_us: u64, to_us: Option<u64> },

@@ -35,8 +35,8 @@ impl Condition {
         match self {
             Condition::Not(part) => part.means_no_leader(!holds),
             Condition::Leader { node: Which::Any, epoch: None }
-            | Condition::Number { of: Quantity::Leaders, least: 1, most: u64::MAX } => !holds,
-            Condition::Number { of: Quantity::Leaders, most: 0, .. } => holds,
+            | Condition::Number { of: Quantity::Leaders, min: 1, max: u64::MAX } => !holds,
+            Condition::Number { of: Quantity::Leaders, max: 0, .. } => holds,
             _ => false,
         }
     }
@@ -97,12 +97,10 @@ impl Condition {
             Condition::Possible(value) => {
                 Clause::plain(format!("{value} can {} be decided", either("still", "no longer")))
             }
-            Condition::Number { of: quantity, least: min, most: max } if holds => quantity.describe(*min, *max),
+            Condition::Number { of: quantity, min, max } if holds => quantity.describe(*min, *max),
             // "Not at most 2" is "at least 3", and "not at least 2" is "at most 1".
-            Condition::Number { of: quantity, least: 0, most: max } if *max < u64::MAX => {
-                quantity.describe(max + 1, u64::MAX)
-            }
-            Condition::Number { of: quantity, least: min, most: u64::MAX } if *min > 0 => quantity.describe(0, min - 1),
+            Condition::Number { of: quantity, min: 0, max } if *max < u64::MAX => quantity.describe(max + 1, u64::MAX),
+            Condition::Number { of: quantity, min, max: u64::MAX } if *min > 0 => quantity.describe(0, min - 1),
             Condition::Number { .. } | Condition::Over { .. } | Condition::Lasting { .. } => {
                 self.affirmative_clause().preceded_by("it is false that")
             }

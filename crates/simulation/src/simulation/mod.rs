@@ -42,5 +42,5 @@ pub use timeline::{Branch, Timeline};
 pub use trace::{Event, EventKind, MessageRecord, MessageStatus, Milestone, MilestoneKind, Trace};
 pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, MessageCounts, Options, Period};
 pub use values::{Op, Values, letters};
-pub use world::{Adversary, Judge, NoHonestQuorum, Pick, TimingAssumption, TimingBreach, TooManyLiars, World};
+pub use world::{Adversary, Judge, NoHonestQuorum, Pick, TimingAssumption, TimingBreach, TooManyByzantine, World};
 pub(crate) use world::{Arrival, Expiry, Measurements, MessageRule, Obligation};

@@ -140,7 +140,7 @@ impl Script {
     pub fn fail(&mut self, step: usize, reason: StepError) -> EndReason {
         let message = format!("script[{step}]: {reason}");
         let ended = match reason {
-            StepError::Impossible(_) => EndReason::Refused(message),
+            StepError::Impossible(_) => EndReason::Rejected(message),
             StepError::Unmet { .. } | StepError::NotReached { .. } => EndReason::Unmet(message),
         };
         self.failure = Some(StepFailure { step, reason });

@@ -5,7 +5,7 @@ use consensus_protocols::protocol::NodeId;
 use std::fmt;
 use thiserror::Error;
 
-/// The step that has ended a run as [`Refused`](super::EndReason::Refused) or [`Unmet`](super::EndReason::Unmet).
+/// The step that has ended a run as [`Rejected`](super::EndReason::Rejected) or [`Unmet`](super::EndReason::Unmet).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepFailure {
     /// The index of the step in the script.

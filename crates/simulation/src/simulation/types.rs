@@ -32,7 +32,7 @@ pub enum EndReason {
     Idle,
     /// A script step was impossible, or a user-written protocol [failed](super::World::failure). The message names the
     /// step or the handler.
-    Refused(String),
+    Rejected(String),
     /// An `expect` step of the script was not met. The message names the step.
     Unmet(String),
 }
@@ -45,7 +45,7 @@ impl EndReason {
             EndReason::Events => "events",
             EndReason::Quiescent => "quiescent",
             EndReason::Idle => "idle",
-            EndReason::Refused(_) => "error",
+            EndReason::Rejected(_) => "error",
             EndReason::Unmet(_) => "expectation",
         }
     }

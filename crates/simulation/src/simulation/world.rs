@@ -32,7 +32,7 @@ mod timing;
 mod verbs;
 mod withholding;
 
-pub use byzantine::{NoHonestQuorum, TooManyLiars};
+pub use byzantine::{NoHonestQuorum, TooManyByzantine};
 pub(crate) use experiment::{Arrival, Expiry, Measurements, MessageRule};
 pub use flp_scheduler::{Adversary, Pick};
 pub(crate) use obligations::Obligation;

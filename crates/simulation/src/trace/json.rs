@@ -113,7 +113,7 @@ impl Writer<'_> {
             "phase": message.phase,
             "handler": message.handler,
             // The two twins of a Byzantine sender are numbered from 1 in this format.
-            "face": message.face.map(|twin| twin + 1),
+            "face": message.twin.map(|twin| twin + 1),
             "copy_of": (message.original != message.id).then_some(message.original),
             "lost": (record.status == MessageStatus::LostAtOnce).then_some(true),
         }))

@@ -52,7 +52,7 @@ impl Tracer {
         let details = SendDetails {
             handler: world.trace().trigger(record.sent),
             fields: world.message_data(slot),
-            twin: world.cluster().message_face(slot),
+            twin: world.cluster().message_twin(slot),
         };
         let message = self.annotate_message(flight.id, world.message_contents(slot), details, None);
         Some(TraceMessage { original: self.original(flight.id), ..message })
@@ -126,7 +126,7 @@ impl Tracer {
             contents,
             fields,
             phase,
-            face: has_twins.then_some(twin),
+            twin: has_twins.then_some(twin),
             original: id,
         }
     }

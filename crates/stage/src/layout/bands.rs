@@ -17,8 +17,8 @@ use crate::evidence::Fact;
 use crate::words::{self, LineState};
 use consensus_engine::protocol::Problem;
 use consensus_views::geometry::{Point, Rect};
-use consensus_views::protocols::faces;
 use consensus_views::protocols::logs::Holders;
+use consensus_views::protocols::twins::side_note;
 use consensus_views::text::{self, LINE};
 
 /// The height of a band's lines unless the font is enlarged, as a multiple of the font size.
@@ -164,7 +164,7 @@ impl<'a> Bands<'a> {
         if has_cut_links || content.shows_spacetime_diagram() {
             return None;
         }
-        let note = faces::side_note(cluster, content.faces, side, content.problem)?;
+        let note = side_note(cluster, content.twins, side, content.problem)?;
         let (title, rest) = note.label(cluster);
         let title = if cluster.divided() { format!("{title}:") } else { title };
         let line = (title, format!(" {rest}"));
@@ -341,7 +341,7 @@ impl<'a> Bands<'a> {
         }
         if !content.shows_spacetime_diagram() && !content.shows_network() {
             // A Byzantine node has two rows (faces 0 and 1), and only the first gets the note.
-            for row in rows.iter_mut().filter(|row| row.face == 0) {
+            for row in rows.iter_mut().filter(|row| row.twin == 0) {
                 self.place_reach_note(row, sizes);
             }
             if side == 0 {

@@ -40,7 +40,7 @@ pub struct Board {
     /// From top to bottom.
     pub rows: Vec<Row>,
     /// The row of each Byzantine node's second twin, which is below that of its first twin.
-    pub second_faces: Vec<Row>,
+    pub second_twins: Vec<Row>,
     /// The frames that each enclose a twin and the nodes that hear it.
     pub audiences: Vec<Rect>,
     /// The walls between the sides of the network.
@@ -95,10 +95,10 @@ impl Board {
             row.parked = parked::tiles(content, (row.node, row.area.y), &bands.spans, &sizes, room);
         }
         let audiences = twins::frames(content, &rows, &sizes, room);
-        let (mut rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
+        let (mut rows, second_twins): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.twin == 0);
 
         // Record what the moving messages must avoid.
-        let mut gutter = gutter_beside(content, &rows, &second_faces, &sizes, room, bottom);
+        let mut gutter = gutter_beside(content, &rows, &second_twins, &sizes, room, bottom);
         gutter.occupied.extend(bands.notes.iter().map(|note| note.area).chain(tray.map(|(_, area)| area)));
         gutter.countdowns = rows.iter().filter_map(|row| row.countdown.clone()).collect();
         gutter.occupied.extend(gutter.countdowns.iter().map(|countdown| countdown.area));
@@ -126,7 +126,7 @@ impl Board {
             height: bottom,
             heights,
             rows,
-            second_faces,
+            second_twins,
             audiences,
             walls: bands.walls,
             commit_lines: bands.commit_lines,
@@ -174,10 +174,10 @@ fn stack_rows(
         let first_row = rows.len();
         y += bands.height(side);
         for node in group {
-            for face in 0..content.slot_count(*node) {
+            for twin in 0..content.slot_count(*node) {
                 let pitch = sizes.row + sizes.below;
-                if face < content.row_count(*node) {
-                    let mut row = Row::new(content, room, sizes, *node, face, y);
+                if twin < content.row_count(*node) {
+                    let mut row = Row::new(content, room, sizes, *node, twin, y);
                     if let Some(ring) = content.ring {
                         row.disc = ring.disc(slot, y + pitch / 2.0);
                     }
@@ -212,8 +212,8 @@ fn gutter_beside(
     let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
     let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter - inset, height), room.font, discs, &inboxes);
     gutter.hides_kinds = !content.detail.shows(Topic::MessageNames);
-    if let Some(faces) = content.faces {
-        gutter.add_twins(twin_rows.iter().map(|row| (row.node, row.disc)), faces.audiences);
+    if let Some(twins) = content.twins {
+        gutter.add_twins(twin_rows.iter().map(|row| (row.node, row.disc)), twins.audiences);
     }
     // If messages often wait in this run, reserve space even for empty inboxes, except during narration or a question.
     let is_free_play = !content.inboxes.is_narrating() && !content.inboxes.has_lesson_question();

@@ -64,7 +64,7 @@ pub struct CardLabel {
 #[non_exhaustive]
 pub struct Card {
     pub area: Rect,
-    pub face: CardLabel,
+    pub label: CardLabel,
     /// The areas of its sign, title, kinds and sender.
     pub parts: [Rect; 4],
     /// The IDs of the messages that it represents. A card with a sign represents exactly one.
@@ -161,7 +161,7 @@ impl Inbox {
         if are_buttons && cards.len() < waiting.len() && cards.len() <= 2 {
             let narrow_builder = CardBuilder { min_width: MIN_CARD_SIZE, ..builder };
             let narrow = narrow_builder.fit(&waiting, max_cards, max_width, prefer_separate);
-            if narrow.iter().all(|card| card.face.sign.is_some()) {
+            if narrow.iter().all(|card| card.label.sign.is_some()) {
                 cards = narrow;
             }
         }
@@ -289,9 +289,9 @@ impl CardBuilder {
         let short_sender = words::short_sender(senders);
         let widest = text::regular(self.font).width(&short_sender).max(text::regular(self.font).width(state));
         if detail == Detail::CountOnly && senders.len() == 1 && widest + self.padding(detail) <= self.kinds_width {
-            let face =
+            let label =
                 CardLabel { sign: None, title: count.to_string(), kinds: state.to_owned(), sender: short_sender };
-            return self.card(face, messages, detail);
+            return self.card(label, messages, detail);
         }
 
         let (title, sender) = match self.summary_route(senders, late, detail) {
@@ -335,17 +335,17 @@ impl CardBuilder {
     }
 
     /// Returns a card at the origin that is just wide enough for its contents.
-    fn card(&self, face: CardLabel, messages: &[&Waiting], detail: Detail) -> Card {
+    fn card(&self, label: CardLabel, messages: &[&Waiting], detail: Detail) -> Card {
         let font = self.font;
         let two_lines = self.height >= TWO_LINE_HEIGHT * font;
-        let sign_width = face.sign.as_ref().map_or(0.0, |sign| match (sign.glyph, &sign.name) {
+        let sign_width = label.sign.as_ref().map_or(0.0, |sign| match (sign.glyph, &sign.name) {
             (Glyph::Command, Some(name)) => (text::bold(font).width(name) + NAME_PADDING).max(SIGN_SIZE * font),
             _ => SIGN_SIZE * font,
         });
-        let title_width = text::width(&face.title, font, face.sign.is_none());
+        let title_width = text::width(&label.title, font, label.sign.is_none());
         let heading_width = side_by_side(sign_width, title_width);
-        let sender_width = text::regular(font).width(&face.sender);
-        let kinds_width = text::regular(font).width(&face.kinds);
+        let sender_width = text::regular(font).width(&label.sender);
+        let kinds_width = text::regular(font).width(&label.kinds);
         let width = if two_lines {
             heading_width.max(kinds_width).max(sender_width)
         } else {
@@ -373,7 +373,7 @@ impl CardBuilder {
                 part((width - kinds_width) / 2.0, 0.5, kinds_width),
                 part(sender_x, last_line, sender_width),
             ],
-            face,
+            label,
             messages: messages.iter().map(|message| message.id).collect(),
             late: messages.iter().all(|message| message.late),
             idle: messages.iter().all(|message| !message.matters),

@@ -16,10 +16,10 @@ use consensus_engine::sorting::CompactSort;
 use consensus_narration::command::CommandView;
 use consensus_narration::command::client::Client;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
-use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::overview::{LogOverview, Overview};
 use consensus_views::protocols::logs::{Cell, Logs};
 use consensus_views::protocols::picture::Picture;
+use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::state::cluster::{Cluster, Node};
 use consensus_views::state::violation::BrokenGuarantee;
@@ -60,7 +60,7 @@ pub struct Content<'a> {
     /// What the nodes have not delivered yet, if the protocol shows that.
     pub work: Option<&'a OpenWork>,
     /// The twins of the Byzantine nodes, and which nodes hear them.
-    pub faces: Option<&'a TwinStates>,
+    pub twins: Option<&'a TwinStates>,
     /// The nodes' states, and the client that is drawn.
     pub commands: Option<&'a CommandView>,
     /// The node whose inbox is open.
@@ -111,7 +111,7 @@ impl<'a> Content<'a> {
             evidence: None,
             broken: None,
             work: None,
-            faces: None,
+            twins: None,
             commands: None,
             opened: None,
             bets: &[],
@@ -188,31 +188,31 @@ impl<'a> Content<'a> {
     /// Returns the visible log cells of all nodes, including those of second twins.
     pub(super) fn cells(&self) -> impl Iterator<Item = &'a Cell> + use<'a> {
         let lists = if self.shows_entries() { &self.logs.lists[..] } else { &[] };
-        let second = self.twins_with_rows().into_iter().flat_map(|faces| &faces.second).map(|face| &face.list);
+        let second = self.twins_with_rows().into_iter().flat_map(|twins| &twins.second).map(|twin| &twin.list);
         lists.iter().chain(second).flat_map(|list| list.cells.iter().flatten())
     }
 
     /// Returns the twins if they get separate rows. They do not in the space–time diagram, which has one line per node.
     pub(super) fn twins_with_rows(&self) -> Option<&'a TwinStates> {
-        if self.shows_spacetime_diagram() { None } else { self.faces }
+        if self.shows_spacetime_diagram() { None } else { self.twins }
     }
 
     /// Returns the twins if each is drawn in a frame with the nodes that hear it. This needs a single Byzantine node,
     /// because the rows of several would alternate between first and second twins.
     pub(super) fn framed_twins(&self) -> Option<&'a TwinStates> {
-        self.twins_with_rows().filter(|faces| faces.second.len() == 1)
+        self.twins_with_rows().filter(|twins| twins.second.len() == 1)
     }
 
     /// Returns the number of rows of a node: 2 if its twins are shown separately, otherwise 1.
     pub(super) fn row_count(&self, node: NodeId) -> usize {
-        let has_twin_row = self.twins_with_rows().is_some_and(|faces| faces.second_of(node).is_some());
+        let has_twin_row = self.twins_with_rows().is_some_and(|twins| twins.second_of(node).is_some());
         if has_twin_row { 2 } else { 1 }
     }
 
     /// Returns the number of rows for which a node has space. A Byzantine node in a ring keeps that of its second twin
     /// while it is down.
     pub(super) fn slot_count(&self, node: NodeId) -> usize {
-        let is_byzantine = self.faces.is_some_and(|faces| faces.liars.contains(node));
+        let is_byzantine = self.twins.is_some_and(|twins| twins.byzantine.contains(node));
         if is_byzantine && self.shows_network() { 2 } else { self.row_count(node) }
     }
 

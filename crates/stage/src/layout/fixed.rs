@@ -19,7 +19,7 @@ const ROLE_WIDTH: f64 = 118.0;
 const MIN_LEGIBLE_NODE_SIZE: f64 = 33.0;
 
 /// A fixed arrangement of rows of equal height, without gaps between them.
-pub struct Places<'a> {
+pub struct Arrangement<'a> {
     /// The node and the twin of each row, from top to bottom. Twin 1 is the second copy of a Byzantine node, and its
     /// row stays empty while the node is honest.
     pub order: &'a [(NodeId, usize)],
@@ -31,8 +31,8 @@ pub struct Places<'a> {
 
 impl Board {
     /// Lays out the rows as `places` prescribes, without text notes.
-    pub fn fixed(content: &Content<'_>, room: Room, places: &Places<'_>) -> Board {
-        let Places { order, gutter: gutter_width, row: row_height } = *places;
+    pub fn fixed(content: &Content<'_>, room: Room, arrangement: &Arrangement<'_>) -> Board {
+        let Arrangement { order, gutter: gutter_width, row: row_height } = *arrangement;
         let board = Board::of(content, room);
         let node_size = MAX_NODE_SIZE.min(row_height - 2.0);
         let height = row_height * order.len() as f64;
@@ -55,18 +55,18 @@ impl Board {
         }
         let walls = walls(content, order, row_height);
         let commit_lines = commit_lines(content, &all_rows);
-        let (rows, second_faces): (Vec<Row>, Vec<Row>) = all_rows.into_iter().partition(|row| row.face == 0);
+        let (rows, second_twins): (Vec<Row>, Vec<Row>) = all_rows.into_iter().partition(|row| row.twin == 0);
 
         let mut by_node: Vec<&Row> = rows.iter().collect();
         by_node.compact_sort_by_key(|row| row.node);
         let disc = |row: &Row| Rect::around(row.disc.middle(), node_size, node_size.max(MIN_LEGIBLE_NODE_SIZE));
         let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (disc(row), &row.inbox)).unzip();
         let mut gutter = Gutter::new(Rect::new(0.0, 0.0, gutter_width, height), room.font, discs, &inboxes);
-        if let Some(faces) = content.faces {
-            gutter.add_twins(second_faces.iter().map(|row| (row.node, row.disc)), faces.audiences);
+        if let Some(twins) = content.twins {
+            gutter.add_twins(second_twins.iter().map(|row| (row.node, row.disc)), twins.audiences);
         }
         gutter.walls = walls.iter().map(|wall| wall.y).collect();
-        Board { sizes, height, rows, second_faces, walls, commit_lines, notes: Vec::new(), gutter, ..board }
+        Board { sizes, height, rows, second_twins, walls, commit_lines, notes: Vec::new(), gutter, ..board }
     }
 }
 

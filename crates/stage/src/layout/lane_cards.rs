@@ -104,7 +104,7 @@ impl Placer<'_> {
         }
         let mut placed = self.place_queues(&queues, &reserved)?;
         for ((node, inbox), reserved) in nodes().zip(&mut placed).zip(reserved) {
-            let has_pile = inbox.cards.iter().any(|card| card.face.sign.is_none());
+            let has_pile = inbox.cards.iter().any(|card| card.label.sign.is_none());
             if inboxes.by_hand && !inbox.cards.is_empty() && !has_pile {
                 self.occupied.retain(|area| Some(*area) != reserved);
                 inbox.arrow = Some(self.claim_beside(node, Rect::new(0.0, 0.0, OPENER_SIZE, OPENER_SIZE))?);

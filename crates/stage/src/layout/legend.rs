@@ -79,7 +79,7 @@ impl Entry {
             for style in styles {
                 let sample = match style {
                     TileStyle::Committed => Sample::Committed,
-                    TileStyle::NotTold => Sample::Unheard,
+                    TileStyle::Unheard => Sample::Unheard,
                     TileStyle::Chosen => Sample::Chosen,
                     TileStyle::Uncommitted => Sample::Uncommitted,
                     TileStyle::Replaced => Sample::Replaced,
@@ -98,7 +98,7 @@ impl Entry {
             glyphs.extend(inboxes.glyphs.iter().filter(|glyph| VOTES.contains(glyph)));
         }
         for card in rows.iter().flat_map(|row| &row.inbox.cards) {
-            let Some(sign) = &card.face.sign else { continue };
+            let Some(sign) = &card.label.sign else { continue };
             match explain_abbreviation(card, inboxes) {
                 Some(explanation) => add_if(true, Sample::Sign(sign.glyph), &explanation),
                 None => {
@@ -135,7 +135,7 @@ impl Entry {
             add_if(true, Sample::Hint, broadcast::words::outlined(counterexample.order));
         }
         let caption =
-            if content.faces.is_some() { Some(words::CAPTION_WITH_LIARS) } else { words::caption(content.problem) };
+            if content.twins.is_some() { Some(words::CAPTION_WITH_TWINS) } else { words::caption(content.problem) };
         let has_space = content.detail.shows_everything() || room.width >= MIN_CAPTION_WIDTH * room.font;
         add_if(
             has_space && caption.is_some() && content.detail.shows(Topic::Goal),
@@ -168,11 +168,11 @@ fn names_votes(content: &Content<'_>, room: Room) -> bool {
 /// Returns "abbreviation: full name" if a card abbreviates the kind of its message. Only messages without an icon of
 /// their own are abbreviated.
 fn explain_abbreviation(card: &Card, inboxes: &Inboxes) -> Option<String> {
-    if card.face.sign.as_ref()?.glyph != Glyph::Plain {
+    if card.label.sign.as_ref()?.glyph != Glyph::Plain {
         return None;
     }
     let kind = inboxes.waiting.iter().find(|message| card.messages == [message.id])?.kind;
-    let is_abbreviated = card.face.title == kind.short && kind.short != kind.name;
+    let is_abbreviated = card.label.title == kind.short && kind.short != kind.name;
     is_abbreviated.then(|| format!("{}: {}", kind.short, kind.name))
 }
 

@@ -57,7 +57,7 @@ pub use consensus_views::text::{LINE, width as text_width};
 pub use content::Content;
 pub use content::NAMED;
 pub use countdown::Countdown;
-pub use fixed::Places;
+pub use fixed::Arrangement;
 pub use flow::Timer;
 pub use flow::{End, Flow, Label, Mark, Way, WayKind};
 pub use gutter::{ClientPath, Gutter};

@@ -46,7 +46,7 @@ fn mark_lanes(content: &Content<'_>, row: &Row, lanes: &mut Lanes) {
         if content.inboxes.by_hand || !oldest.is_held {
             continue;
         }
-        let card = row.inbox.cards.iter().find(|card| card.face.sign.is_some() && card.messages == [oldest.id]);
+        let card = row.inbox.cards.iter().find(|card| card.label.sign.is_some() && card.messages == [oldest.id]);
         let covered = card.map_or(Rect::default(), |card| card.area.grown(BAR_GAP));
         let mut fractions = (0..lane.arc.length() as u32).rev().map(|distance| f64::from(distance) / lane.arc.length());
         let in_front = fractions.find(|fraction| covered.contains(Rect::around(lane.arc.at(*fraction), 0.0, 0.0)));

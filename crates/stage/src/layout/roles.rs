@@ -58,7 +58,7 @@ pub(super) fn lines(
 ) -> Vec<RoleLine> {
     let cluster = content.cluster;
     let is_large_cluster = sizes.many;
-    let second_twin = content.twins_with_rows().and_then(|faces| faces.second_of(id));
+    let second_twin = content.twins_with_rows().and_then(|twins| twins.second_of(id));
     let node = match second_twin {
         Some(second) if twin > 0 => &second.node,
         _ => &cluster.nodes[id.index()],
@@ -69,7 +69,7 @@ pub(super) fn lines(
         text_box.add(&id.to_string(), RoleKind::Fact);
     }
     if second_twin.is_some() {
-        text_box.add(&words::face(twin), RoleKind::Status);
+        text_box.add(&words::twin(twin), RoleKind::Status);
     }
     let status = if cluster.is_outdated(node) { words::outdated(content.problem) } else { words::status(node) };
     text_box.add(&status, RoleKind::Status);
@@ -93,10 +93,10 @@ pub(super) fn lines(
     if node.slow_ms > 0 {
         text_box.add(&words::slow(node.slow_ms), RoleKind::Fact);
     }
-    if let Some(faces) = content.faces
+    if let Some(twins) = content.twins
         && second_twin.is_none()
     {
-        text_box.add(&words::hears(faces.heard_by(id), is_large_cluster), RoleKind::Fact);
+        text_box.add(&words::hears(twins.heard_by(id), is_large_cluster), RoleKind::Fact);
     }
     if let Some(index) = content.bets.iter().position(|bet| *bet == id) {
         text_box.add(&words::your_bet(index), RoleKind::Bet);

@@ -31,7 +31,7 @@ const QUESTION_SHARE: f64 = 0.68;
 pub struct Row {
     pub node: NodeId,
     /// 1 for the second twin of a Byzantine node, otherwise 0.
-    pub face: usize,
+    pub twin: usize,
     pub area: Rect,
     /// The bounding box of the node's circle.
     pub disc: Rect,
@@ -48,7 +48,7 @@ pub struct Row {
 
 impl Row {
     /// Lays out a row whose top edge is at `y`.
-    pub(super) fn new(content: &Content<'_>, room: Room, sizes: &Sizes, node: NodeId, face: usize, y: f64) -> Row {
+    pub(super) fn new(content: &Content<'_>, room: Room, sizes: &Sizes, node: NodeId, twin: usize, y: f64) -> Row {
         let area = Rect::new(0.0, y, room.width, sizes.row);
         let disc =
             Rect::around(Point { x: sizes.gutter + sizes.slot / 2.0, y: area.middle().y }, sizes.node, sizes.node);
@@ -62,7 +62,7 @@ impl Row {
         };
         // The messages of a ring wait on their lanes, which are laid out later.
         let is_in_column = content.ring.is_none_or(|ring| ring.senders.is_some());
-        let inbox = if face == 0 && is_in_column {
+        let inbox = if twin == 0 && is_in_column {
             let (x, width) = inbox_span(content, room, sizes);
             // Twins share one inbox, which is centred between their rows.
             let top = y + (content.row_count(node) - 1) as f64 * (sizes.row + sizes.below) / 2.0;
@@ -71,7 +71,7 @@ impl Row {
         } else {
             Inbox::default()
         };
-        let mut unplaced = if face == 0 { content.facts(node) } else { Vec::new() };
+        let mut unplaced = if twin == 0 { content.facts(node) } else { Vec::new() };
         let countdown = unplaced.iter().find_map(|fact| match fact {
             Fact::Timeout { left, .. } if !sizes.compact && content.ring.is_none() => {
                 Countdown::new(disc, inbox.area(), room.font, *left)
@@ -81,8 +81,8 @@ impl Row {
         if countdown.is_some() {
             unplaced.retain(|fact| !matches!(fact, Fact::Timeout { .. }));
         }
-        let role = roles::lines(content, (node, face), &mut unplaced, role_area, room.font, sizes);
-        Row { node, face, area, disc, role, role_area, inbox, countdown, parked: Vec::new(), unplaced }
+        let role = roles::lines(content, (node, twin), &mut unplaced, role_area, room.font, sizes);
+        Row { node, twin, area, disc, role, role_area, inbox, countdown, parked: Vec::new(), unplaced }
     }
 }
 
@@ -90,7 +90,7 @@ impl Row {
 fn inbox_span(content: &Content<'_>, room: Room, sizes: &Sizes) -> (f64, f64) {
     let gutter = sizes.gutter;
     let min_width = MIN_GUTTER * room.scale();
-    let is_narrated = content.inboxes.told;
+    let is_narrated = content.inboxes.is_narrated;
     if let Some(senders) = content.ring.and_then(|ring| ring.senders) {
         let left = senders + (1.0 - BUTTONS_SHARE) * (gutter - senders);
         (left, gutter - left - ring::MARGIN)

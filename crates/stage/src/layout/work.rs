@@ -32,7 +32,7 @@ const COIN_WIDTH: f64 = 1.6;
 pub struct WorkArea {
     pub node: NodeId,
     /// Which copy of a Byzantine node the work belongs to; see [`Row::face`].
-    pub face: usize,
+    pub twin: usize,
     /// The bounding box. A line marks its left edge.
     pub area: Rect,
     /// The chips that fit. If some are omitted, the last chip shows their number.
@@ -48,7 +48,7 @@ impl WorkArea {
     pub(super) fn of(content: &Content<'_>, row: &Row, sizes: &Sizes, room: Room) -> Option<WorkArea> {
         let open = content.open_work()?;
         let idle = Work::default();
-        let work = open.of_twin(row.node, row.face).unwrap_or(&idle);
+        let work = open.of_twin(row.node, row.twin).unwrap_or(&idle);
         let tally_layout = TallyLayout { work, nodes: content.cluster.nodes.len(), font: room.font };
         let left = if sizes.compact { sizes.list() - COMPACT_OUTDENT } else { sizes.list() };
         let area = match WorkLocation::of(content, room)? {
@@ -82,7 +82,7 @@ impl WorkArea {
         }
         let tallies = tally_layout.labelled(&lines);
         let note = if tallies.is_empty() { first_fitting(&work.notes, lines[0], font) } else { None };
-        (area.height > 0.0).then_some(WorkArea { node: row.node, face: row.face, area, chips, tallies, note })
+        (area.height > 0.0).then_some(WorkArea { node: row.node, twin: row.twin, area, chips, tallies, note })
     }
 
     /// Lays out the tallies and their heading in the area of the node's role. The result is empty if the role has text.
@@ -90,7 +90,7 @@ impl WorkArea {
         let area = row.role_area;
         let height = room.line_height() + room.tally_height();
         let mut placed =
-            WorkArea { node: row.node, face: row.face, area, chips: Vec::new(), tallies: Vec::new(), note: None };
+            WorkArea { node: row.node, twin: row.twin, area, chips: Vec::new(), tallies: Vec::new(), note: None };
         let has_space = row.role.is_empty() && height <= area.height;
         if has_space && let Some(tally) = tally_layout.work.tallies.first() {
             let heading =

@@ -141,9 +141,9 @@ impl Message<'_> {
 
 /// Returns the messages of the beat that is being narrated, or else those in flight and those that a cut has just
 /// blocked.
-pub(super) fn messages<'a>(scene: &Scene<'a>, telling: FrameState<'a>, traffic: &Traffic) -> Vec<Message<'a>> {
+pub(super) fn messages<'a>(scene: &Scene<'a>, frame_state: FrameState<'a>, traffic: &Traffic) -> Vec<Message<'a>> {
     let world = scene.session.world();
-    if let Some(beat) = telling.beat {
+    if let Some(beat) = frame_state.beat {
         let from_beat = |message: &'a BeatMessage| {
             let BeatMessage { id, from, to, kind, .. } = *message;
             Message { id, from, to, kind, priority: Priority::News, source: Source::Beat(message) }

@@ -113,7 +113,13 @@ pub struct WaveLines {
 impl WaveLines {
     /// Returns the labels at the real time `now`, ms. While the run is paused or narrated, they depend only on the
     /// scene.
-    pub fn update(&mut self, scene: &Scene<'_>, telling: FrameState<'_>, traffic: &Traffic, now: f64) -> WaveLabels {
+    pub fn update(
+        &mut self,
+        scene: &Scene<'_>,
+        frame_state: FrameState<'_>,
+        traffic: &Traffic,
+        now: f64,
+    ) -> WaveLabels {
         let scenario = scene.session.scenario();
         let events = scene.session.world().events();
         let run = (scenario.protocol.id, scenario.nodes, scene.session.branch());
@@ -123,7 +129,7 @@ impl WaveLines {
         }
         self.run = run;
         self.events = events;
-        let waves = Wave::all(scene, telling, traffic);
+        let waves = Wave::all(scene, frame_state, traffic);
         for slot in &mut self.slots {
             slot.take_if(|slot| now - slot.latest().at >= EXPIRY_MS);
             if let Some(slot) = slot {
@@ -137,7 +143,7 @@ impl WaveLines {
             }
         }
         self.update_other_kinds(&waves, now);
-        if let Some(pointed) = Wave::pointed(scene, telling, traffic) {
+        if let Some(pointed) = Wave::pointed(scene, frame_state, traffic) {
             return WaveLabels { lines: [Some(WaveLine::pointed(&pointed, scene)), None], other_kinds: Vec::new() };
         }
         WaveLabels {

@@ -53,19 +53,19 @@ pub struct Wave {
 
 impl Wave {
     /// Returns the most important visible waves, in order of importance.
-    pub fn all(scene: &Scene<'_>, telling: FrameState<'_>, traffic: &Traffic) -> Vec<Wave> {
+    pub fn all(scene: &Scene<'_>, frame_state: FrameState<'_>, traffic: &Traffic) -> Vec<Wave> {
         if scene.perspective.is_some() {
             return Vec::new();
         }
-        grouping::waves(scene, traffic, grouping::messages(scene, telling, traffic))
+        grouping::waves(scene, traffic, grouping::messages(scene, frame_state, traffic))
     }
 
     /// Returns the message under the pointer as a wave of its own, with all its fields under their names in the paper.
-    pub fn pointed(scene: &Scene<'_>, telling: FrameState<'_>, traffic: &Traffic) -> Option<Wave> {
-        let id = telling.pointed?;
+    pub fn pointed(scene: &Scene<'_>, frame_state: FrameState<'_>, traffic: &Traffic) -> Option<Wave> {
+        let id = frame_state.pointed?;
         let world = scene.session.world();
         let message: Message<'_> =
-            grouping::messages(scene, telling, traffic).into_iter().find(|message| message.id == id)?;
+            grouping::messages(scene, frame_state, traffic).into_iter().find(|message| message.id == id)?;
         let fields = message.fields(world).into_owned();
         let mut wave = grouping::waves(scene, traffic, vec![message]).pop()?;
         if !fields.is_empty() {

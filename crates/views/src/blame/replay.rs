@@ -41,7 +41,7 @@ pub(super) fn start_without(original: &Recording, culprits: &[Culprit]) -> Optio
     for culprit in culprits {
         match culprit {
             Culprit::MissingRule(_) => recording.scenario.variant = "correct",
-            Culprit::Liars(_) => limit_byzantine_nodes(&mut recording.scenario),
+            Culprit::Byzantine(_) => limit_byzantine_nodes(&mut recording.scenario),
             Culprit::Broken(assumption, _) => restore_assumption(&mut recording, *assumption),
             // This cause is determined after the replays, so it never needs to be removed.
             Culprit::Timing(_) => {}
@@ -68,9 +68,9 @@ fn restore_assumption(recording: &mut Recording, assumption: Assumption) {
 }
 
 /// Returns whether the assumption needs the whole synchronous model: that the protocol knows the delay bound Δ
-/// (`DeltaIsTold`), or that each message arrives within its round.
+/// (`DeltaIsKnown`), or that each message arrives within its round.
 fn requires_synchrony(assumption: Assumption) -> bool {
-    matches!(assumption, DeltaIsTold | WithinItsRound)
+    matches!(assumption, DeltaIsKnown | WithinItsRound)
 }
 
 fn forbids_delays(assumption: Assumption) -> bool {

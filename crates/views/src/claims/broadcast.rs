@@ -26,7 +26,7 @@ pub enum BroadcastClaim {
     /// If one of these nodes broadcasts a message now, all of them deliver it.
     CanGoOn(NodeSet),
     /// `node` has delivered `delivered` messages, fewer than the `most` that the node `ahead` has delivered.
-    Behind { node: NodeId, delivered: usize, ahead: NodeId, most: usize },
+    Behind { node: NodeId, delivered: usize, ahead: NodeId, max: usize },
     /// Every client belongs to one of these nodes, which are down. No client's message is broadcast any more.
     SendersDown(NodeSet),
     /// Every client waits for its last message, and no client's message is broadcast any more.
@@ -63,8 +63,8 @@ impl BroadcastClaim {
                 format!("{} {} cut off from the sequencer, and must wait.", nodes(set), are(set))
             }
             BroadcastClaim::CanGoOn(set) => format!("{} can go on: this broadcast needs no quorum.", nodes(set)),
-            BroadcastClaim::Behind { node, delivered, ahead, most } => {
-                format!("{node} is behind: it has delivered {delivered}, and {ahead} has delivered {most}.")
+            BroadcastClaim::Behind { node, delivered, ahead, max } => {
+                format!("{node} is behind: it has delivered {delivered}, and {ahead} has delivered {max}.")
             }
             BroadcastClaim::SendersDown(set) => {
                 format!("Nothing new is broadcast: all clients send through {}, which {} down.", nodes(set), are(set))

@@ -1,8 +1,8 @@
 //! Defines [`Claim`], which wraps every kind of claim in one enum.
 
 use super::{
-    BroadcastClaim, DecisionClaim, LiarClaim, LogClaim, NetworkClaim, NodeClaim, OrderClaim, PaxosClaim, RoundClaim,
-    StallClaim, Verdict, change::ChangeClaim, decision::DuelClaim, limit::LimitClaim,
+    BroadcastClaim, ByzantineClaim, DecisionClaim, LogClaim, NetworkClaim, NodeClaim, OrderClaim, PaxosClaim,
+    RoundClaim, StallClaim, Verdict, change::ChangeClaim, decision::DuelClaim, limit::LimitClaim,
 };
 use consensus_engine::protocol::ProtocolInfo;
 
@@ -33,7 +33,7 @@ claim!(
     Rounds(RoundClaim),
     Broadcast(BroadcastClaim),
     Order(OrderClaim),
-    Liars(LiarClaim),
+    Byzantine(ByzantineClaim),
     Stall(StallClaim),
     Change(ChangeClaim),
     Limit(LimitClaim),
@@ -53,7 +53,7 @@ impl Claim {
             Claim::Rounds(claim) => claim.sentence(),
             Claim::Broadcast(claim) => claim.sentence(),
             Claim::Order(claim) => claim.sentence(),
-            Claim::Liars(claim) => claim.sentence(),
+            Claim::Byzantine(claim) => claim.sentence(),
             Claim::Stall(claim) => claim.sentence(),
             Claim::Change(claim) => claim.sentence(),
             Claim::Limit(claim) => claim.sentence(),

@@ -6,10 +6,10 @@
 //! that neither the user nor the scenario's script intervenes.
 
 pub mod broadcast;
+pub mod byzantine;
 pub mod change;
 mod claim;
 pub mod decision;
-pub mod liars;
 pub mod limit;
 pub mod log;
 pub mod network;
@@ -21,9 +21,9 @@ pub mod stall;
 pub mod verdict;
 
 pub use broadcast::BroadcastClaim;
+pub use byzantine::ByzantineClaim;
 pub use claim::Claim;
 pub use decision::DecisionClaim;
-pub use liars::LiarClaim;
 pub use log::LogClaim;
 pub use network::NetworkClaim;
 pub use nodes::NodeClaim;

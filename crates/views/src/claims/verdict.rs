@@ -91,7 +91,7 @@ pub fn breach(assumption: Assumption) -> &'static str {
         Assumption::LeaseClocks => "the clocks are too inaccurate for leases",
         Assumption::StepsWithinDelta => "a node was paused or too slow",
         Assumption::AtMostF => "more than f nodes were down at once",
-        Assumption::DeltaIsTold => "the network is not synchronous",
+        Assumption::DeltaIsKnown => "the network is not synchronous",
         Assumption::WithinItsRound => "a message has arrived after its round",
     }
 }

@@ -161,7 +161,7 @@ const RECENT_OPERATIONS: usize = 8;
 
 /// Returns the minimum factor by which to speed up playback, or 0 for no minimum. The chosen speed suits timely
 /// messages, and a late one would take a minute at that speed.
-pub fn least_pace(world: &World) -> f64 {
+pub fn min_pace(world: &World) -> f64 {
     if world.network().manual() {
         return 0.0;
     }

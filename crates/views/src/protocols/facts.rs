@@ -7,7 +7,7 @@ use crate::colour;
 use crate::english::{count, upper};
 use crate::state::deliveries::command_at;
 use consensus_engine::erased::cluster::Nodes;
-use consensus_engine::protocol::two_faced::Twins;
+use consensus_engine::protocol::twins::Twins;
 use consensus_engine::protocol::{Command, Contents, Inspect, NodeId, NodeRole, Value};
 use consensus_engine::simulation::{InFlight, MilestoneKind, World};
 
@@ -34,7 +34,7 @@ impl IndexedCommand {
 
 /// The log indexes that a message refers to, with the commands that its sender had there when it sent the message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Places {
+pub struct EntryReferences {
     /// The index before the first command that the message carries.
     pub previous: IndexedCommand,
     /// The last index that the sender reports as stored.
@@ -48,7 +48,7 @@ pub struct Sent<'a> {
     pub world: &'a World,
     pub flight: &'a InFlight,
     pub contents: Contents,
-    pub places: Places,
+    pub references: EntryReferences,
     slot: u32,
 }
 
@@ -71,12 +71,12 @@ impl<'a> Sent<'a> {
             }
         };
         let first_index = contents.commands.iter().map(|(position, _)| *position).min().unwrap_or(0);
-        let places = Places {
+        let references = EntryReferences {
             previous: look_up(first_index.saturating_sub(1)),
             stored: look_up(contents.stored),
             committed: look_up(contents.confirmed),
         };
-        Sent { world, flight, contents, places, slot }
+        Sent { world, flight, contents, references, slot }
     }
 
     /// Returns the message itself, or `None` if the run's protocol is not `P`.
@@ -110,12 +110,12 @@ impl<'a> Sent<'a> {
 
     /// Formats the last index that the sender reports as stored.
     pub fn stored(&self) -> String {
-        self.places.stored.words(self.world)
+        self.references.stored.words(self.world)
     }
 
     /// Formats the last index that the sender reports as committed.
     pub fn committed(&self) -> String {
-        self.places.committed.words(self.world)
+        self.references.committed.words(self.world)
     }
 }
 
@@ -156,9 +156,9 @@ pub enum FieldKind {
     Answer,
     /// As the commands that the message carries.
     Commands,
-    /// As [`Places::stored`].
+    /// As [`EntryReferences::stored`].
     Stored,
-    /// As [`Places::committed`].
+    /// As [`EntryReferences::committed`].
     Committed,
 }
 
@@ -170,7 +170,7 @@ pub struct Subject<'a> {
 
 impl Subject<'_> {
     /// Formats an index of the node's log, as in "index 3 (A2)".
-    pub fn place(&self, position: u64) -> String {
+    pub fn describe_index(&self, position: u64) -> String {
         IndexedCommand::of(self.world, self.id, position).words(self.world)
     }
 
@@ -196,6 +196,6 @@ pub(crate) fn twin_state<P: Inspect>(world: &World, node: NodeId, twin: u8) -> O
     let nodes = world.cluster().any();
     match nodes.downcast_ref::<Nodes<P>>() {
         Some(honest) => honest.members[node.index()].state.as_ref(),
-        None => Some(nodes.downcast_ref::<Nodes<Twins<P>>>()?.members[node.index()].state.as_ref()?.face(twin)),
+        None => Some(nodes.downcast_ref::<Nodes<Twins<P>>>()?.members[node.index()].state.as_ref()?.twin(twin)),
     }
 }

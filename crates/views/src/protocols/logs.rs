@@ -35,7 +35,7 @@ pub struct Cell {
     pub text: Rc<str>,
     /// The colour of its client.
     pub colour: Option<u8>,
-    pub look: EntryStyle,
+    pub style: EntryStyle,
     /// Whether another node has committed a different command at this index.
     pub differs: bool,
     /// Whether the command is also at an earlier index, because its client retried it. It is executed once.
@@ -46,12 +46,12 @@ impl Cell {
     pub(super) fn new(position: u64, entry: LogEntry, status: EntryStatus, names: &Names<'_>) -> Cell {
         let (name, colour) = names.of(entry.command);
         let text = if entry.command.is_noop() { "".into() } else { name };
-        let look = match status {
+        let style = match status {
             EntryStatus::Superseded | EntryStatus::Stored => EntryStyle::Waiting,
             EntryStatus::Chosen | EntryStatus::Committed => EntryStyle::Unheard,
             EntryStatus::Known => EntryStyle::Confirmed,
         };
-        Cell { position, epoch: entry.epoch, numbered: false, text, colour, look, differs: false, again: false }
+        Cell { position, epoch: entry.epoch, numbered: false, text, colour, style, differs: false, again: false }
     }
 }
 
@@ -158,9 +158,9 @@ mod tests {
             while session.world().now() < heal_at + 100_000 {
                 session.step();
                 for list in logs(&session, 16).lists {
-                    let looks = list.cells.iter().flatten().map(|cell| cell.look);
-                    let mut after = looks.skip_while(|look| *look != EntryStyle::Replaced);
-                    assert!(!after.any(|look| look == EntryStyle::Unheard), "{}, healed at {heal_at}", list.node);
+                    let styles = list.cells.iter().flatten().map(|cell| cell.style);
+                    let mut after = styles.skip_while(|style| *style != EntryStyle::Replaced);
+                    assert!(!after.any(|style| style == EntryStyle::Unheard), "{}, healed at {heal_at}", list.node);
                 }
             }
         }
@@ -169,19 +169,19 @@ mod tests {
     #[test]
     fn the_commit_line_follows_the_last_committed_command() {
         let mut session = Session::try_new(setup::opening()).unwrap();
-        let mut looks = [false; 4];
+        let mut styles = [false; 4];
         while session.world().now() < 2 * setup::OPENING_US && session.step() {
             let logs = logs(&session, 12);
             let [line] = &logs.lines[..] else { panic!("one line while the network is whole") };
             for cell in logs.lists.iter().flat_map(|list| list.cells.iter().flatten()) {
                 let before = logs.columns.iter().position(|position| *position == cell.position).unwrap() < line.after;
-                assert!(if before { cell.look >= EntryStyle::Unheard } else { cell.look <= EntryStyle::Unheard });
-                looks[cell.look as usize] = true;
+                assert!(if before { cell.style >= EntryStyle::Unheard } else { cell.style <= EntryStyle::Unheard });
+                styles[cell.style as usize] = true;
                 assert!(!cell.differs);
             }
             assert!(logs.columns.len() < 12, "one column is free");
         }
-        assert_eq!(looks, [false, true, true, true], "nothing is replaced while one node leads");
+        assert_eq!(styles, [false, true, true, true], "nothing is replaced while one node leads");
     }
 
     #[test]
@@ -221,7 +221,7 @@ mod tests {
         while session.step() && session.world().now() < 6_000_000 {
             let logs = logs(&session, 5);
             assert!(logs.columns.len() <= 5 && logs.columns.is_sorted(), "{:?}", logs.columns);
-            let is_committed = |cell: &&Cell| cell.look >= EntryStyle::Unheard;
+            let is_committed = |cell: &&Cell| cell.style >= EntryStyle::Unheard;
             let shows = |list: &Rc<List>| list.cells.iter().flatten().any(|cell| is_committed(&cell));
             assert!(logs.lists.iter().filter(|list| list.node != leader).any(shows), "{logs:?}");
             let cell = logs.lists[leader.index()].cells.iter().flatten().rfind(is_committed).unwrap();
@@ -246,10 +246,10 @@ mod tests {
                     assert_eq!(cell.position, *position);
                     let is_original = |other: &Cell| other.text == cell.text && other.position < cell.position;
                     let mut others = logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
-                    let is_committed = others.any(|other| is_original(other) && other.look >= EntryStyle::Unheard);
+                    let is_committed = others.any(|other| is_original(other) && other.style >= EntryStyle::Unheard);
                     let is_copy = !cell.text.is_empty() && list.cells.iter().flatten().any(is_original);
                     let is_repeat = is_copy || (is_committed && !cell.text.is_empty());
-                    assert!(cell.look >= EntryStyle::Unheard || cell.again || !is_repeat, "{cell:?}");
+                    assert!(cell.style >= EntryStyle::Unheard || cell.again || !is_repeat, "{cell:?}");
                     let Some(command) = command_at(session.world(), list.node, *position) else { continue };
                     let has_original =
                         |node| (1..*position).any(|at| command_at(session.world(), node, at) == Some(command));
@@ -292,7 +292,7 @@ mod tests {
         let replaced = healed
             .lists
             .iter()
-            .filter(|list| list.cells.iter().flatten().any(|cell| cell.look == EntryStyle::Replaced));
+            .filter(|list| list.cells.iter().flatten().any(|cell| cell.style == EntryStyle::Replaced));
         assert_eq!(replaced.count(), 2, "the small side has commands that were never confirmed");
     }
 
@@ -309,18 +309,18 @@ mod tests {
             let (majority, minority): (Vec<_>, Vec<_>) =
                 logs.lists.iter().partition(|list| larger.nodes.contains(list.node));
             let confirmed = minority.iter().flat_map(|list| list.cells.iter().flatten());
-            for cell in confirmed.filter(|cell| cell.look == EntryStyle::Confirmed) {
+            for cell in confirmed.filter(|cell| cell.style == EntryStyle::Confirmed) {
                 let majority_cells = majority.iter().flat_map(|list| list.cells.iter().flatten());
-                let looks = majority_cells
+                let styles = majority_cells
                     .filter(|copy| (copy.position, copy.epoch) == (cell.position, cell.epoch))
-                    .map(|copy| copy.look);
+                    .map(|copy| copy.style);
                 assert!(
-                    looks.clone().all(|look| look >= EntryStyle::Unheard),
+                    styles.clone().all(|style| style >= EntryStyle::Unheard),
                     "{} of {}",
                     cell.text,
                     session.world().now()
                 );
-                late |= looks.min() == Some(EntryStyle::Unheard);
+                late |= styles.min() == Some(EntryStyle::Unheard);
             }
         }
         assert!(late, "the new leader does not know yet what the old one has confirmed");

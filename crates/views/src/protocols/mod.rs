@@ -6,7 +6,6 @@
 pub mod ben_or;
 pub mod ben_or_log;
 pub mod broadcast;
-pub mod faces;
 pub mod facts;
 pub mod floodset;
 pub mod floodset_log;
@@ -26,6 +25,7 @@ pub mod sequencer;
 mod style;
 #[cfg(test)]
 mod tutorial;
+pub mod twins;
 pub mod view;
 pub mod vr;
 pub mod words;

@@ -1,7 +1,7 @@
 //! The types with which a protocol declares how its runs are narrated. A run is narrated in steps called *beats*.
 //!
 //! A [`Narration`] has a text template for each kind of message ([`Phrase`]), and for each pseudocode rule that
-//! explains a step ([`ToldRule`]). `beats::template` lists the placeholders; `{0}` to `{9}` are the operands of a rule.
+//! explains a step ([`NarratedRule`]). `beats::template` lists the placeholders; `{0}` to `{9}` are the operands of a rule.
 //! A *broken variant* is a version of a protocol that deliberately omits a rule.
 
 use consensus_engine::protocol::NodeId;
@@ -15,7 +15,7 @@ pub struct Narration {
     pub phrases: &'static [(&'static str, Phrase)],
     /// The templates for rules. If a handler applies several rules with the same [`RuleUsage`], the first in this list
     /// is narrated.
-    pub reasons: &'static [ToldRule],
+    pub reasons: &'static [NarratedRule],
     /// The rules by which a node commits entries when it has counted a quorum. A broken variant does not use them.
     pub commit_rules: &'static [CommitRule],
     /// The sentence that explains that a leader counts replicas only for entries of its own epoch, as in Raft.
@@ -77,7 +77,7 @@ impl Narration {
     }
 
     /// Returns the template for the rule with this name, ignoring diagram notes.
-    pub fn reason(&self, rule: &str) -> Option<&'static ToldRule> {
+    pub fn reason(&self, rule: &str) -> Option<&'static NarratedRule> {
         self.reasons.iter().find(|reason| reason.rule.name == rule && reason.used != RuleUsage::Note)
     }
 }
@@ -213,7 +213,7 @@ pub const fn phrase(part: MessageRole, name: &'static str, sentence: &'static st
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RuleUsage {
     /// A clause that says why a node rejects a request.
-    Refusal,
+    Rejection,
     /// A clause that says what else a positive reply contains.
     Addition,
     /// A clause that says why a leader steps down.
@@ -247,7 +247,7 @@ impl RuleUsage {
 }
 
 /// A pseudocode rule with the template that narrates it. In the template, `{to}` is the sender of the request.
-pub struct ToldRule {
+pub struct NarratedRule {
     pub rule: &'static Rule,
     pub used: RuleUsage,
     pub words: &'static str,
@@ -255,9 +255,9 @@ pub struct ToldRule {
 
 /// Pairs a rule with its template. In a constant, a template that uses an operand which the rule lacks fails to
 /// compile.
-pub const fn told<const N: usize>(rule: TypedRule<N>, used: RuleUsage, words: &'static str) -> ToldRule {
+pub const fn narrated<const N: usize>(rule: TypedRule<N>, used: RuleUsage, words: &'static str) -> NarratedRule {
     assert!(operand_count(words) <= N, "the words name an operand that the rule lacks");
-    ToldRule { rule: rule.0, used, words }
+    NarratedRule { rule: rule.0, used, words }
 }
 
 // Templates that several protocols share.

@@ -79,7 +79,7 @@ pub fn message(sent: &Sent<'_>) -> Speech {
 pub fn log(node: &Subject<'_>, word: &str) -> String {
     match node.world.cluster().summary(node.id).map_or(0, |summary| summary.last) {
         0 => format!("Its {word} is empty."),
-        last => format!("Its {word} ends at {}.", node.place(last)),
+        last => format!("Its {word} ends at {}.", node.describe_index(last)),
     }
 }
 
@@ -87,7 +87,7 @@ pub fn log(node: &Subject<'_>, word: &str) -> String {
 pub fn committed(node: &Subject<'_>, position: u64) -> String {
     match position {
         0 => "It knows of no committed entry.".to_owned(),
-        _ => format!("It knows that the entries up to {} are committed.", node.place(position)),
+        _ => format!("It knows that the entries up to {} are committed.", node.describe_index(position)),
     }
 }
 
@@ -109,7 +109,7 @@ pub fn acknowledged(node: &Subject<'_>, positions: &Datum) -> Option<String> {
     }
     let describe_group = |(position, peers): (&u64, &NodeSet)| match position {
         0 => format!("no entry by {}", nodes(*peers)),
-        _ => format!("up to {} by {}", node.place(*position), nodes(*peers)),
+        _ => format!("up to {} by {}", node.describe_index(*position), nodes(*peers)),
     };
     let groups: Vec<String> = groups.iter().rev().map(describe_group).collect();
     (!groups.is_empty()).then(|| format!("Acknowledged to it: {}.", groups.join("; ")))

@@ -18,14 +18,14 @@ pub struct Chip {
     /// The text after the name, such as a timestamp or a vote.
     pub detail: String,
     pub colour: Option<u8>,
-    pub look: EntryStyle,
+    pub style: EntryStyle,
     /// Whether `detail` is the result of a coin toss, in which case a coin is drawn before it.
     pub is_tossed: bool,
 }
 
 impl Chip {
-    pub fn new(name: impl Into<String>, detail: impl Into<String>, colour: Option<u8>, look: EntryStyle) -> Chip {
-        Chip { name: name.into(), detail: detail.into(), colour, look, is_tossed: false }
+    pub fn new(name: impl Into<String>, detail: impl Into<String>, colour: Option<u8>, style: EntryStyle) -> Chip {
+        Chip { name: name.into(), detail: detail.into(), colour, style, is_tossed: false }
     }
 
     /// Returns the name and the detail as one string.
@@ -114,7 +114,7 @@ pub struct OpenWork {
     /// The work of each node, indexed by id. It is empty for a node that is down or hidden from the viewer.
     pub nodes: Vec<Work>,
     /// The work of each Byzantine node's second twin. Such a node runs as two twins, called *faces*.
-    pub second_faces: Vec<(NodeId, Work)>,
+    pub second_twins: Vec<(NodeId, Work)>,
 }
 
 impl OpenWork {
@@ -137,7 +137,7 @@ impl OpenWork {
         };
         let nodes = run::nodes(world).map(node_work).collect();
         let votes = ["acknowledgement", "vote"];
-        OpenWork { title, key, stage_key, votes, has_chips: true, nodes, second_faces: Vec::new() }
+        OpenWork { title, key, stage_key, votes, has_chips: true, nodes, second_twins: Vec::new() }
     }
 
     /// Works like [`OpenWork::with_chips`], for a protocol that shows only tallies.
@@ -151,10 +151,10 @@ impl OpenWork {
     }
 
     /// Returns the work of twin 0 or 1 of a node. An honest node has only twin 0.
-    pub fn of_twin(&self, node: NodeId, face: usize) -> Option<&Work> {
-        match face {
+    pub fn of_twin(&self, node: NodeId, twin: usize) -> Option<&Work> {
+        match twin {
             0 => self.nodes.get(node.index()),
-            _ => self.second_faces.iter().find(|(byzantine, _)| *byzantine == node).map(|(_, work)| work),
+            _ => self.second_twins.iter().find(|(byzantine, _)| *byzantine == node).map(|(_, work)| work),
         }
     }
 }

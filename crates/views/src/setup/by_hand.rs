@@ -6,7 +6,7 @@ use consensus_engine::scenario::{Clients, Links, Network, Scenario, Scheduler, S
 use consensus_engine::simulation::World;
 
 /// Returns whether the visitor has taken over: has suspended a run, or has started one [from empty logs](blank).
-pub fn is_told_by_hand(world: &World) -> bool {
+pub fn is_played_by_hand(world: &World) -> bool {
     let scenario = world.scenario();
     let is_blank = scenario.network.scheduler == Scheduler::Manual && scenario.script.is_empty();
     world.is_suspended() || (is_blank && world.network().manual() && !is_authored(scenario))

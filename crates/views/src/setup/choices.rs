@@ -94,7 +94,7 @@ pub fn resized(scenario: &Scenario, nodes: u8) -> Scenario {
     next.variant = scenario.variant;
     next.settings = scenario.settings.clone();
     // Drop the Byzantine settings and the list-valued settings, because they refer to specific nodes.
-    super::liars::remove(&mut next);
+    super::byzantine::remove(&mut next);
     next.settings.retain(|(name, _)| !scenario.protocol.model().is_list(name));
     next.clients = scenario.clients.or(next.clients);
     // If the original has a single proposer, do not add a competing one.

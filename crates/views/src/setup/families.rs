@@ -19,7 +19,7 @@ pub enum Family {
     /// Total order in any model, with a majority and randomisation (coin flips).
     Coins,
     /// Total order in the partially synchronous model, while fewer than a third of the nodes are Byzantine.
-    Liars,
+    Byzantine,
     /// Consensus on one value.
     OneValue,
     /// Broadcast without total order.
@@ -34,7 +34,7 @@ impl Family {
             (Problem::Consensus, _) => Family::OneValue,
             (Problem::Broadcast, _) if protocol.promises.contains(&Name::TotalOrder.text()) => Family::WithoutCrashes,
             (Problem::Broadcast, _) => Family::WeakerOrder,
-            _ if model.faults == FaultModel::Byzantine => Family::Liars,
+            _ if model.faults == FaultModel::Byzantine => Family::Byzantine,
             (Problem::Replication, TimingModel::Synchronous) => Family::KnownBound,
             (Problem::Replication, TimingModel::PartiallySynchronous) => Family::AfterGst,
             (Problem::Replication, TimingModel::Asynchronous) if model.randomised => Family::Coins,
@@ -45,7 +45,7 @@ impl Family {
     /// Returns the non-empty families in display order.
     pub fn all() -> impl Iterator<Item = Family> {
         use Family::*;
-        let all = [AfterGst, WithoutCrashes, KnownBound, Coins, Liars, OneValue, WeakerOrder];
+        let all = [AfterGst, WithoutCrashes, KnownBound, Coins, Byzantine, OneValue, WeakerOrder];
         all.into_iter().filter(|family| family.protocols().next().is_some())
     }
 
@@ -61,7 +61,7 @@ impl Family {
             Family::WithoutCrashes => "One order, until a required node crashes",
             Family::KnownBound => "One order, with a known Δ",
             Family::Coins => "One order, with coins",
-            Family::Liars => "One order, despite Byzantine nodes",
+            Family::Byzantine => "One order, despite Byzantine nodes",
             Family::OneValue => "One value",
             Family::WeakerOrder => "Broadcast without total order",
         }

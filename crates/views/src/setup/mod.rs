@@ -2,10 +2,10 @@
 //! network, size and settings.
 
 pub mod by_hand;
+pub mod byzantine;
 mod choices;
 pub mod delays;
 mod families;
-pub mod liars;
 mod networks;
 pub(crate) mod prelude;
 pub mod restart;

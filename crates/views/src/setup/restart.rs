@@ -2,7 +2,7 @@
 //! user picks another protocol, network or cluster size. *Liars* are Byzantine nodes, and count as faults.
 
 use super::networks::{LateMessages, opens_at, round_down_to_ms, steps_with_times};
-use super::{OPENING_US, choices::BEFORE_FAULT_US, liars, prelude};
+use super::{OPENING_US, byzantine, choices::BEFORE_FAULT_US, prelude};
 use consensus_engine::protocol::liars::ByzantineConfig;
 use consensus_engine::protocol::{Problem, SettingValue};
 use consensus_engine::replay::{FaultReplay, FaultSchedule, Omission, is_repair};
@@ -43,7 +43,7 @@ pub fn without_faults(scenario: &Scenario) -> Scenario {
     if !has_faults(scenario) {
         return clean;
     }
-    liars::remove(&mut clean);
+    byzantine::remove(&mut clean);
     let kept = steps_with_times(&scenario.script).filter(|(at_us, step)| is_setup(scenario, *at_us, &step.verb));
     clean.script = kept.map(|(at_us, step)| Step { at_us: Some(at_us), ..step.clone() }).collect();
     clean.opens_at_us = match LateMessages::of(&clean) {

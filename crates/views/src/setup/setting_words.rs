@@ -72,7 +72,7 @@ pub fn with_labels(text: &str, protocol: &ProtocolInfo) -> String {
 }
 
 /// Rewrites a scenario's validation error for the dialog, by replacing each field path with the field's label.
-pub fn refusal(error: &str) -> String {
+pub fn rejection(error: &str) -> String {
     let delimiters = [' ', ':', ')'];
     let replace_path = |token: &str| {
         let word = token.trim_end_matches(delimiters);
@@ -108,9 +108,9 @@ mod tests {
 
     #[test]
     fn a_refusal_names_the_fields_of_the_dialog() {
-        let refused = refusal("network.min_ms: expected a number of milliseconds (no more than delta_ms), found 12");
+        let refused = rejection("network.min_ms: expected a number of milliseconds (no more than delta_ms), found 12");
         assert_eq!(refused, format!("{MIN}: expected a number of milliseconds (no more than {DELTA}), found 12"));
-        assert_eq!(refusal("settings.max_batch: found 0.5 of f"), "Max batch: found 0.5 of f");
+        assert_eq!(rejection("settings.max_batch: found 0.5 of f"), "Max batch: found 0.5 of f");
         assert_eq!((&*label("clock_drift_ppm"), &*label("f")), ("Clock drift (ppm)", "f"));
     }
 }

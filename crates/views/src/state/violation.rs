@@ -40,13 +40,13 @@ pub struct BrokenGuarantee {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Disagreement {
     /// The log index.
-    pub place: u64,
+    pub index: u64,
     /// Each node with the name of its command, in order of delivery.
     pub sides: [(NodeId, String); 2],
     /// The time between the two deliveries, in µs.
     pub later: u64,
     /// Whether a client was told that the first command is committed.
-    pub told: bool,
+    pub was_answered: bool,
 }
 
 impl BrokenGuarantee {
@@ -112,10 +112,10 @@ fn find_disagreement(world: &World, property: &str, event: u32) -> Option<Disagr
     let time_of = |delivery: Delivery| trace.events.get(delivery.event as usize).map_or(0, |event| event.at);
     let mut operations = world.clients().history().iter().rev();
     Some(Disagreement {
-        place: first.position,
+        index: first.position,
         sides: sides.map(|(node, delivery)| (node, colour::name(delivery.command, world.values()))),
         later: time_of(second).saturating_sub(time_of(first)),
-        told: operations.any(|operation| operation.command == first.command && operation.answered.is_some()),
+        was_answered: operations.any(|operation| operation.command == first.command && operation.answered.is_some()),
     })
 }
 
@@ -143,8 +143,8 @@ mod tests {
         let broken = BrokenGuarantee::of(session.world()).unwrap();
         assert_eq!((broken.name, broken.source), ("State Machine Safety", "Raft, Figure 3 and §5.4.3"));
         let found = broken.disagreement.unwrap();
-        assert_eq!(found.place, 1);
+        assert_eq!(found.index, 1);
         assert_eq!(found.sides, [(NodeId(0), "red".to_owned()), (NodeId(4), "blue".to_owned())]);
-        assert!(found.told && found.later > 0, "{found:?}");
+        assert!(found.was_answered && found.later > 0, "{found:?}");
     }
 }

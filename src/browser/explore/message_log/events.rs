@@ -58,7 +58,7 @@ pub fn Events(EventsProps { opened: SharedLog(opened) }: &EventsProps) -> Html {
                     <span>
                         { description }if faulty_event == Some(*event) { { " " }<b>{ words::mark(&opened.report) }</b> }
                     </span>
-                    <small><i>{ words::place(opened, *event) }</i>{ " " }{ fields }</small>
+                    <small><i>{ words::location(opened, *event) }</i>{ " " }{ fields }</small>
                 </button>
             </li>
         }

@@ -1,6 +1,6 @@
 //! Actions for presenting: stepping through a run and through the slides of a deck, as with a presentation clicker.
 //!
-//! A *beat* is one narrated step of a run. A slide shows either a run or, if it is *plain*, static content. A [`Place`]
+//! A *beat* is one narrated step of a run. A slide shows either a run or, if it is *plain*, static content. A [`SlideLocation`]
 //! identifies a slide and the point at which to enter it.
 //!
 //! Outside a deck, a click plays to the next beat. On a slide, it plays to the next *stop*. The stops are the points
@@ -23,7 +23,7 @@ use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::link;
 use consensus_player::player::Planning;
 use consensus_player::player::Player;
-use consensus_presentation::deck::{AnySlide, Deck, Place};
+use consensus_presentation::deck::{AnySlide, Deck, SlideLocation};
 use consensus_presentation::deck::{Entry, words};
 use consensus_views::labels;
 use std::rc::Rc;
@@ -101,7 +101,7 @@ fn shows_plain_slide(cx: &AppContext) -> bool {
     current_slide(cx).is_some_and(|location| location.plain().is_some())
 }
 
-fn current_slide(cx: &AppContext) -> Option<Place> {
+fn current_slide(cx: &AppContext) -> Option<SlideLocation> {
     match &cx.get::<ScreenState>().screen {
         Screen::Slide(location) => Some(location.clone()),
         _ => None,
@@ -109,7 +109,12 @@ fn current_slide(cx: &AppContext) -> Option<Place> {
 }
 
 /// Returns the next or the previous slide. At either end of a deck, continues in the course's adjacent deck.
-pub fn adjacent_slide(library: &CourseState, location: &Place, direction: Direction, entry: Entry) -> Option<Place> {
+pub fn adjacent_slide(
+    library: &CourseState,
+    location: &SlideLocation,
+    direction: Direction,
+    entry: Entry,
+) -> Option<SlideLocation> {
     let offset: isize = match direction {
         Direction::Back => -1,
         Direction::Forward => 1,
@@ -125,10 +130,10 @@ pub fn adjacent_slide(library: &CourseState, location: &Place, direction: Direct
         Direction::Back => deck.slides.len() - 1,
         Direction::Forward => 0,
     };
-    Some(Place { deck, slide, entry })
+    Some(SlideLocation { deck, slide, entry })
 }
 
-fn show_slide_or_notify(cx: &AppContext, location: Option<Place>, message: &str) {
+fn show_slide_or_notify(cx: &AppContext, location: Option<SlideLocation>, message: &str) {
     match location {
         Some(location) => show_slide(cx, location),
         None => notify(cx, message.to_owned()),
@@ -136,13 +141,13 @@ fn show_slide_or_notify(cx: &AppContext, location: Option<Place>, message: &str)
 }
 
 /// Navigates to a slide.
-pub fn show_slide(cx: &AppContext, location: Place) {
+pub fn show_slide(cx: &AppContext, location: SlideLocation) {
     report_error(cx, visit_with(cx, || open_slide(cx, location)));
 }
 
 /// Shows the first slide of a deck.
 pub fn open_deck(cx: &AppContext, deck: Rc<Deck>) {
-    show_slide(cx, Place { deck, slide: 0, entry: Entry::Beginning });
+    show_slide(cx, SlideLocation { deck, slide: 0, entry: Entry::Beginning });
 }
 
 /// Stores the text of a deck from a local file, so that the deck survives a reload. Each tab keeps its own deck, and a
@@ -175,11 +180,11 @@ pub async fn load_slide(
     let slide = slide.min(deck.slides.len() - 1);
     let entry = link.map_or(Entry::Beginning, Entry::Link);
     let cx = cx.clone();
-    Ok(Box::new(move || open_slide(&cx, Place { deck, slide, entry })))
+    Ok(Box::new(move || open_slide(&cx, SlideLocation { deck, slide, entry })))
 }
 
 /// Shows a slide, loads its run if it has one, and moves that run to the point that `location.entry` asks for.
-fn open_slide(cx: &AppContext, location: Place) -> Result<(), ActionError> {
+fn open_slide(cx: &AppContext, location: SlideLocation) -> Result<(), ActionError> {
     if let Some(planning) = plan_slide(cx, &location) {
         defer(cx, planning, move |cx| show_slide(cx, location.clone()));
         return Ok(());
@@ -215,7 +220,7 @@ fn open_slide(cx: &AppContext, location: Place) -> Result<(), ActionError> {
 }
 
 /// Returns the planning that [`open_slide`] needs, if any.
-fn plan_slide(cx: &AppContext, location: &Place) -> Option<Planning> {
+fn plan_slide(cx: &AppContext, location: &SlideLocation) -> Option<Planning> {
     let AnySlide::Run(slide) = location.shown() else { return None };
     let text = match (&location.entry, &slide.run) {
         (Entry::Link(link), _) | (_, Run::Link(link)) => link.clone(),

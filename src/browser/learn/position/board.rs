@@ -240,7 +240,7 @@ fn toolbar(editing: &Editing, legend: Option<Html>) -> Html {
                 aria-label={words::CHOICES} {onkeydown}>
                 <p class="soft" id="position-hint" hidden={!groups.is_empty()}>{ words::hint(editor.kind()) }</p>
                 { for groups.into_iter().map(group) }
-                if let Some(error) = editor.refusal() {
+                if let Some(error) = editor.rejection() {
                     <p class="alarm" role="alert">{ error }</p>
                 }
             </div>

@@ -25,7 +25,7 @@ pub fn BroadcastDiagram(BroadcastDiagramProps { diagram, answer, highlighted }: 
     let clocks_enabled = use_state(|| false);
     let shows_clocks = *clocks_enabled && answer.is_some();
     let picture = diagram::draw(diagram, answer.as_deref(), shows_clocks);
-    let highlight_points = highlighted.iter().filter_map(|cell| picture.places.get(cell.row)?.get(cell.column));
+    let highlight_points = highlighted.iter().filter_map(|cell| picture.points.get(cell.row)?.get(cell.column));
     let (width, height) = (px(picture.width), px(picture.height));
     html! {
         <>

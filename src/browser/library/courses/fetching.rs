@@ -1,13 +1,13 @@
 //! Fetches text files from the site, including those that a *collection* (the JSON file of a course) refers to by name.
 //!
-//! A name can resolve to several locations, each a [`Place`]: beside the collection, or among the files *shipped* with
+//! A name can resolve to several locations, each a [`FileLocation`]: beside the collection, or among the files *shipped* with
 //! the playground.
 
 use super::error::LoadError;
 use crate::browser::platform::files::{self, JavaScriptError};
 use consensus_engine::input;
 use consensus_engine::scenario::bounds;
-use consensus_presentation::collection::{self, Files, Find, Name, Place, Shipped};
+use consensus_presentation::collection::{self, FileLocation, Files, Find, Name, Shipped};
 use js_sys::{Promise, Uint8Array};
 use serde_json::Value;
 use std::borrow::Cow;
@@ -35,7 +35,7 @@ impl Folder<'_> {
     }
 
     /// Returns the URL of a file. The path of a shipped file is already relative to the site.
-    fn address_of(self, location: &Place) -> String {
+    fn address_of(self, location: &FileLocation) -> String {
         let path = escape(&location.path);
         if location.shipped {
             return path;
@@ -47,7 +47,7 @@ impl Folder<'_> {
     }
 
     /// Starts to fetch a file.
-    fn request(self, location: &Place) -> JsFuture {
+    fn request(self, location: &FileLocation) -> JsFuture {
         let address = self.address_of(location);
         JsFuture::from(match self {
             Folder::Copies => files::bundled_copy(&address),
@@ -85,7 +85,7 @@ impl Fetched {
     async fn receive(
         &mut self,
         request: JsFuture,
-        location: &Place,
+        location: &FileLocation,
         folder: Folder<'_>,
     ) -> Result<Option<String>, LoadError> {
         let response = match request.await {
@@ -113,7 +113,7 @@ impl Fetched {
         // The reader tries each location of a name in turn, so a miss matters only if no hit follows it. Track the
         // first miss since the last hit: that is the preferred location of the file that was not found.
         let first_miss = RefCell::new(None::<String>);
-        let find = |location: &Place| {
+        let find = |location: &FileLocation| {
             let text = self.files.get(location);
             if text.is_some() {
                 first_miss.replace(None);
@@ -135,7 +135,7 @@ pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> R
     let names = collection::names(file);
     fetched.read(|find| collection::gather(file, shipped, find))?;
     let is_shipped =
-        |name: &Name| name.places().iter().any(|location| location.shipped && fetched.files.get(location).is_some());
+        |name: &Name| name.locations().iter().any(|location| location.shipped && fetched.files.get(location).is_some());
     Ok(names.into_iter().filter(is_shipped).map(|name| name.name).collect())
 }
 

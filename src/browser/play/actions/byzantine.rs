@@ -9,23 +9,23 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::scenario::Recording;
-use consensus_views::setup::liars::{self, NoLeaderError};
+use consensus_views::setup::byzantine::{self, NoLeaderError};
 
 /// Makes the leader Byzantine from the current event on, and plays.
 pub fn make_leader_byzantine(cx: &AppContext) {
-    if let Some(planning) = plan_run(cx, |player| liars::with_lying_leader(player.session())) {
+    if let Some(planning) = plan_run(cx, |player| byzantine::with_byzantine_leader(player.session())) {
         return defer(cx, planning, make_leader_byzantine);
     }
-    play_revised_run(cx, Playback::of(cx).read(|session, _| liars::with_lying_leader(session)));
+    play_revised_run(cx, Playback::of(cx).read(|session, _| byzantine::with_byzantine_leader(session)));
 }
 
 /// Rewinds to where the nodes became Byzantine, and plays with `audience` receiving the second twin's messages.
 /// `None` makes all nodes honest again.
 pub fn set_twin_audience(cx: &AppContext, audience: Option<NodeSet>) {
-    if let Some(planning) = plan_run(cx, move |player| liars::with_audience(player.session(), audience)) {
+    if let Some(planning) = plan_run(cx, move |player| byzantine::with_audience(player.session(), audience)) {
         return defer(cx, planning, move |cx| set_twin_audience(cx, audience));
     }
-    play_revised_run(cx, Ok(Playback::of(cx).read(|session, _| liars::with_audience(session, audience))));
+    play_revised_run(cx, Ok(Playback::of(cx).read(|session, _| byzantine::with_audience(session, audience))));
 }
 
 /// Closes any dialog, replaces the run with `recording` and plays it. Shows any error as a notice.

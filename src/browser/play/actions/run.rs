@@ -69,7 +69,7 @@ pub fn report_outcome(cx: &AppContext, outcome: Outcome) {
 fn advance_to_pending_message(cx: &AppContext) {
     let scheduler = Playback::of(cx).read(|session, _| session.world().network().config().scheduler);
     match scheduler {
-        _ if Playback::of(cx).query(Player::tells_story) => {}
+        _ if Playback::of(cx).query(Player::is_story) => {}
         // `rest` skips to that point without an animation.
         Scheduler::Manual if dom::reduced_motion() => Playback::of(cx).change(Player::rest),
         Scheduler::Manual | Scheduler::Adversary => resume_playback(cx),
@@ -163,7 +163,7 @@ pub fn send_command(cx: &AppContext, typed: &str, node: Option<NodeId>) -> Resul
     menu::close(cx);
     perform(cx, proposal);
     // A leader with a lease answers a read at once, and playing on would hide the answer.
-    if playback.query(|player| player.commands().has_answer || player.tells_story()) {
+    if playback.query(|player| player.commands().has_answer || player.is_story()) {
         playback.pause();
     } else {
         resume_playback(cx);
@@ -175,7 +175,7 @@ pub fn send_command(cx: &AppContext, typed: &str, node: Option<NodeId>) -> Resul
 pub fn restore_rule(cx: &AppContext) {
     let recording = Playback::of(cx).read(|session, _| session.recording());
     // A violation caused by faults outside the protocol's fault model needs a different hint.
-    let exceeds_fault_bound = Playback::of(cx).read(|session, _| session.world().too_many_liars().is_some());
+    let exceeds_fault_bound = Playback::of(cx).read(|session, _| session.world().too_many_byzantine().is_some());
     let is_outside_model =
         exceeds_fault_bound || Playback::of(cx).view().broken.is_some_and(|broken| broken.outside.is_some());
     match Challenge::on_correct_protocol(recording) {

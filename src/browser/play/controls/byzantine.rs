@@ -9,7 +9,7 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::dialog::Dialog;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_player::controls::words::byzantine_note;
-use consensus_views::setup::liars;
+use consensus_views::setup::byzantine;
 use yew::prelude::*;
 
 /// With more honest nodes than this, the dialog uses two columns.
@@ -21,16 +21,16 @@ pub fn button(cx: &AppContext, run: &Run, id: &'static str, class: &'static str)
     let scenario = run.session().scenario();
     let has_byzantine_nodes = scenario.setup().has_byzantine_nodes();
     let is_allowed = has_byzantine_nodes || run.options.can_add_byzantine_node;
-    if !liars::are_possible(scenario) || !is_allowed {
+    if !byzantine::are_possible(scenario) || !is_allowed {
         return None;
     }
     Some(html! {
         if has_byzantine_nodes {
             <button type="button" {id} {class} aria-haspopup="dialog"
-                onclick={cx.on(|cx| open_overlay(cx, Overlay::Twins))}>{ liars::TITLE }</button>
+                onclick={cx.on(|cx| open_overlay(cx, Overlay::Twins))}>{ byzantine::TITLE }</button>
         } else {
             <button type="button" {id} {class} onclick={cx.on(make_leader_byzantine)}>
-                { liars::make_lie(scenario.protocol) }
+                { byzantine::make_byzantine(scenario.protocol) }
             </button>
         }
     })
@@ -69,7 +69,7 @@ pub fn TwinsDialog() -> Html {
         };
         html! {
             <fieldset>
-                <legend>{ liars::hears(node) }</legend>{ for liars::FACES.into_iter().enumerate().map(option) }
+                <legend>{ byzantine::hears(node) }</legend>{ for byzantine::TWINS.into_iter().enumerate().map(option) }
             </fieldset>
         }
     };
@@ -77,20 +77,20 @@ pub fn TwinsDialog() -> Html {
     let chosen = *second_group;
     let apply = cx.on_with(Some(chosen), set_twin_audience);
     html! {
-        <Dialog title={liars::TITLE}>
-            <p class="soft">{ liars::NOTE }</p>
+        <Dialog title={byzantine::TITLE}>
+            <p class="soft">{ byzantine::NOTE }</p>
             <div class={classes!("groups", (honest.len() > MAX_SINGLE_COLUMN_NODES).then_some("many"))}>
                 { for honest.iter().map(row) }
             </div>
             <div class="foot">
                 if chosen.is_empty() {
-                    <p class="soft">{ liars::ONE_FACE }</p>
+                    <p class="soft">{ byzantine::ONLY_ONE_TWIN }</p>
                 }
                 <button type="button" class="link" onclick={cx.on(|cx| set_twin_audience(cx, None))}>
-                    { liars::STOP }
+                    { byzantine::STOP }
                 </button>
                 <button type="button" class="button" disabled={chosen.is_empty()}
-                    onclick={apply}>{ liars::APPLY }</button>
+                    onclick={apply}>{ byzantine::APPLY }</button>
             </div>
         </Dialog>
     }

@@ -121,7 +121,7 @@ pub fn Curve(CurveProps { story, events, outages, baseline, is_detailed, is_coun
     html! {
         <div class="story" ref={container} onclick={move |event| _ = describe_clicked(&cx, &event)}>
             <svg viewBox={format!("0 0 {width:.0} {HEIGHT}")} aria-hidden="true">
-                { for story.stretches.iter().map(|interval| html! {
+                { for story.disruptions.iter().map(|interval| html! {
                     <rect class="stretch" x={px(axis.x(interval.from))} y="2"
                         width={px(axis.x(interval.to) - axis.x(interval.from))} height={px(AXIS_Y - 2.0)} />
                 }) }
@@ -136,7 +136,7 @@ pub fn Curve(CurveProps { story, events, outages, baseline, is_detailed, is_coun
                 if let Some(since) = stalled_since {
                     <path class="flat" d={format!("M{:.1} {:.1}H{cursor:.1}", axis.x(since), plot.y(story.count))} />
                 }
-                <Annotations {axis} outages={outages.clone()} intervals={story.stretches.clone()} gst={*gst}
+                <Annotations {axis} outages={outages.clone()} intervals={story.disruptions.clone()} gst={*gst}
                     is_detailed={*is_detailed} {is_in_outage} has_newer_stall={stalled_since.is_some()}
                     marks={story.marks.clone()} past_count={story.marks.partition_point(|mark| mark.at <= story.now)} />
                 <path class="now" d={format!("M{cursor:.1} {cursor_top}V{AXIS_Y}")} />

@@ -105,7 +105,7 @@ const TYPICAL_DELAY_US: u64 = 36_000;
 fn clock_faces(clocks: &[NodeClock]) -> Html {
     let clocks = &clocks[..clocks.len().min(MAX_CLOCKS)];
     let centre = CLOCK_SPACING / 2.0;
-    let face = |(index, clock): (usize, &NodeClock)| {
+    let clock_face = |(index, clock): (usize, &NodeClock)| {
         let x = centre + index as f64 * CLOCK_SPACING;
         let fraction_of_second = (clock.shows_us % 1_000_000) as f64 / 1e6;
         let angle = fraction_of_second * TAU;
@@ -117,7 +117,7 @@ fn clock_faces(clocks: &[NodeClock]) -> Html {
         if !clocks.is_empty() {
             <svg class="faces" width={px(clocks.len() as f64 * CLOCK_SPACING)} height={px(CLOCK_SPACING)}
                 aria-hidden="true">
-                { for clocks.iter().enumerate().map(face) }
+                { for clocks.iter().enumerate().map(clock_face) }
             </svg>
         }
     }

@@ -135,6 +135,6 @@ pub fn use_selection(
 fn explain(session: &Session, event: u32) -> Option<Explanation> {
     let detail = EventDetail::of(session, event)?;
     let confirmation = Confirmation::of(session, &detail);
-    let missing_rule = Culprit::rule_behind(session.world(), event);
+    let missing_rule = Culprit::rule_that_causes(session.world(), event);
     Some(Explanation { detail, confirmation, missing_rule })
 }

@@ -140,7 +140,7 @@ fn acceptance_cell(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html
         (Some(accepted), _) => value(accepted, style),
         // The node learned the decision without accepting the value in this ballot.
         (None, Some(_)) if is_last_with_decision(node, attempt, attempts) => {
-            html! { <span class="soft">{ words::TOLD }</span> }
+            html! { <span class="soft">{ words::LEARNED }</span> }
         }
         _ if acceptor.too_late && (acceptor.promised || !detailed) => html! {
             <>{ mark(Mark::No) }<span class="hidden">{ words::TOO_LATE }</span></>

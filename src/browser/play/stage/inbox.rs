@@ -116,7 +116,7 @@ pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &I
     };
     let card = |card: &layout::Card| {
         // A card shows either one message with its icon, or a count of messages. Clicking a count toggles the tray.
-        let single_message = messages.iter().find(|message| card.face.sign.is_some() && card.messages == [message.id]);
+        let single_message = messages.iter().find(|message| card.label.sign.is_some() && card.messages == [message.id]);
         let key = single_message.map_or_else(|| "count".to_owned(), |message| message.id.to_string());
         let (name, onclick) = match single_message {
             Some(message) => message_button(&cx, &run, message, *by_hand),
@@ -154,7 +154,7 @@ struct CardProps {
 fn Card(CardProps { card, row_top, name, onclick, expanded }: &CardProps) -> Html {
     let element = use_area(relative_to_row(card.area, *row_top));
     let shows_count = expanded.is_some();
-    let content = &card.face;
+    let content = &card.label;
     let class = classes!(
         if shows_count { "letters" } else { "letter" },
         card.late.then_some("overdue"),

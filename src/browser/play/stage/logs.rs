@@ -173,7 +173,7 @@ pub fn status_class(cell: &CellModel) -> &'static str {
 fn style_class(style: TileStyle) -> &'static str {
     match style {
         TileStyle::Committed => "confirmed",
-        TileStyle::NotTold => "unheard",
+        TileStyle::Unheard => "unheard",
         TileStyle::Chosen => "waiting chosen",
         TileStyle::Uncommitted => "waiting",
         TileStyle::Replaced => "waiting replaced",
@@ -211,7 +211,7 @@ fn Cell(CellProps { cell, style, meaning, is_new, holders, asked, tag, identity 
             if cell.again {
                 <span class="hidden">{ ", " }{ words::AGAIN }</span>
             }
-            if cell.look != EntryStyle::Confirmed {
+            if cell.style != EntryStyle::Confirmed {
                 <span class="hidden">{ ", " }{ *meaning }</span>
             }
             if let Some(Holders { have, need, .. }) = *holders {

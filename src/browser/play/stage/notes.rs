@@ -7,7 +7,7 @@ use consensus_engine::protocol::Problem;
 use consensus_stage::layout::{Board, Note, NoteKind};
 use consensus_stage::words;
 use consensus_views::english;
-use consensus_views::protocols::faces::{self, TwinStates};
+use consensus_views::protocols::twins::{self, TwinStates};
 use consensus_views::state::cluster::Cluster;
 use consensus_views::state::violation::BrokenGuarantee;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 pub fn render(board: &Board, cluster: &Cluster, twins: Option<&TwinStates>, problem: Problem) -> Html {
     // Screen readers get the note of each side, whether or not it is drawn.
     let side_note = |side| {
-        let (title, text) = faces::side_note(cluster, twins, side, problem)?.label(cluster);
+        let (title, text) = twins::side_note(cluster, twins, side, problem)?.label(cluster);
         let wall =
             if cluster.divided() { format!("; {} to the other side", words::NO_MESSAGE_PASSES) } else { String::new() };
         Some(html! { <p class="hidden">{ format!("{}: {title}, {text}{wall}.", english::nodes(side.nodes)) }</p> })

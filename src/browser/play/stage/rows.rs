@@ -11,8 +11,8 @@ use consensus_stage::inboxes::Inboxes;
 use consensus_stage::layout::{self, Board};
 use consensus_stage::words;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
-use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::Logs;
+use consensus_views::protocols::twins::TwinStates;
 use consensus_views::state::cluster::{Cluster, Status};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -92,7 +92,7 @@ pub fn Rows(props: &RowsProps) -> Html {
         }
     };
     let twin_row = |id: NodeId| {
-        let row = board.second_faces.iter().find(|row| row.node == id)?;
+        let row = board.second_twins.iter().find(|row| row.node == id)?;
         let twin = twins.as_ref()?.second_of(id)?;
         Some(html! {
             <TwinRow key={format!("second-{id}")} node={twin.node.clone()} area={row.area} disc={row.disc}

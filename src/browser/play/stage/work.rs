@@ -24,12 +24,12 @@ pub fn render(board: &Board, work: &OpenWork) -> Html {
         }
     };
     let describe = |row: &Row| {
-        let description = work.of_twin(row.node, row.face).map(Work::words).filter(|text| !text.is_empty())?;
+        let description = work.of_twin(row.node, row.twin).map(Work::words).filter(|text| !text.is_empty())?;
         // A Byzantine node is simulated by two twins (faces), each with its own work.
-        let twin_suffix = if row.face > 0 { format!(", {}", words::face(row.face)) } else { String::new() };
+        let twin_suffix = if row.twin > 0 { format!(", {}", words::twin(row.twin)) } else { String::new() };
         Some(format!("{}{twin_suffix}, {}: {description}. ", row.node, work.title))
     };
-    let descriptions: String = board.rows.iter().chain(&board.second_faces).filter_map(describe).collect();
+    let descriptions: String = board.rows.iter().chain(&board.second_twins).filter_map(describe).collect();
     html! { <><p class="hidden">{ descriptions }</p><>{ for board.work.iter().map(node_work) }</></> }
 }
 
@@ -50,7 +50,7 @@ fn tally(tally: &PlacedTally) -> Html {
 }
 
 fn chip((area, chip): &(Rect, Chip)) -> Html {
-    let style = match chip.look {
+    let style = match chip.style {
         EntryStyle::Replaced => "out",
         EntryStyle::Waiting => "open",
         EntryStyle::Unheard => "plain",

@@ -19,7 +19,7 @@ use consensus_presentation::authoring::steps::questions::Offer;
 use consensus_presentation::authoring::steps::{LessonStepError, lesson, slide, texts};
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::deck::Entry;
-use consensus_presentation::deck::Place;
+use consensus_presentation::deck::SlideLocation;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -102,7 +102,7 @@ pub async fn show_part(cx: &AppContext, key: Key, index: usize) -> Result<(), Ac
         let _ = load_course(cx).await;
     } else if let Some(deck) = courses::read_deck(&text, "").await? {
         store_deck(&text);
-        show_slide(cx, Place { deck, slide: index, entry: Entry::Beginning });
+        show_slide(cx, SlideLocation { deck, slide: index, entry: Entry::Beginning });
     }
     Ok(())
 }

@@ -4,7 +4,7 @@
 use super::{EditContext, MAX_LABEL_CHARS};
 use crate::browser::platform::dom;
 use crate::browser::widgets::field::TextField;
-use consensus_engine::learning::practice::MOST_QUESTIONS;
+use consensus_engine::learning::practice::MAX_QUESTIONS;
 use consensus_presentation::authoring::{Fields, SetFile};
 use consensus_presentation::homework::words::ID_FIELD;
 use consensus_presentation::outline::{At, count_questions, set_count, words};
@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub(super) fn fields(context: &EditContext, location: At, set: &Value) -> Html {
     let counts = count_questions(set);
     let total: u64 = counts.iter().map(|(_, count)| count).sum();
-    let remaining = (MOST_QUESTIONS as u64).saturating_sub(total);
+    let remaining = (MAX_QUESTIONS as u64).saturating_sub(total);
     let editor = SetEditor { context: context.clone(), location };
 
     let row = |kind: &'static Kind| {

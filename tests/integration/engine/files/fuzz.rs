@@ -22,22 +22,22 @@ fn for_each_input(check: impl Fn(&mut Random)) {
 }
 
 fn choose<'a, T>(random: &mut Random, items: &'a [T]) -> &'a T {
-    &items[random.place(items.len())]
+    &items[random.index(items.len())]
 }
 
 /// Concatenates up to `max_pieces` randomly chosen pieces.
 fn random_text(random: &mut Random, pieces: &[&str], max_pieces: usize) -> String {
-    (0..random.place(max_pieces + 1)).map(|_| *choose(random, pieces)).collect()
+    (0..random.index(max_pieces + 1)).map(|_| *choose(random, pieces)).collect()
 }
 
 /// Replaces up to three short ranges, each with one of `pieces` or with a random byte.
 fn mutate(random: &mut Random, bytes: &[u8], pieces: &[&str]) -> Vec<u8> {
     let mut bytes = bytes.to_vec();
-    for _ in 0..=random.place(3) {
-        let start = random.place(bytes.len() + 1);
-        let end = bytes.len().min(start + random.place(4));
+    for _ in 0..=random.index(3) {
+        let start = random.index(bytes.len() + 1);
+        let end = bytes.len().min(start + random.index(4));
         let new =
-            if random.place(4) == 0 { vec![random.bits() as u8] } else { choose(random, pieces).as_bytes().to_vec() };
+            if random.index(4) == 0 { vec![random.bits() as u8] } else { choose(random, pieces).as_bytes().to_vec() };
         bytes.splice(start..end, new);
     }
     bytes
@@ -58,7 +58,7 @@ fn text_survives_each_encoding_and_mutated_bytes_give_plain_text_or_an_error() {
     for_each_input(|random| {
         let text = random_text(random, &["a", "Z", ",", " ", "\n", "é", "€", "名", "🙂"], 20);
         let saved = format!("\u{feff}{}", text.replace('\n', choose::<&str>(random, &["\n", "\r\n", "\r"])));
-        let bytes = match random.place(3) {
+        let bytes = match random.index(3) {
             0 => saved.into_bytes(),
             1 => utf_16(&saved, u16::to_le_bytes),
             _ => utf_16(&saved, u16::to_be_bytes),
@@ -122,7 +122,7 @@ fn a_written_table_is_read_back() {
         let mut writer = writer.from_writer(Vec::new());
         writer.write_record(["Name", "Answer"]).unwrap();
         let mut written = Vec::new();
-        for _ in 0..=random.place(3) {
+        for _ in 0..=random.index(3) {
             let (name, link) = (
                 format!("A{}z", random_text(random, &characters, 3)),
                 link_with_checksum("#v2.", &random.bits().to_le_bytes()),
@@ -222,7 +222,7 @@ fn the_json_parser_agrees_with_a_strict_parser_or_reports_an_error() {
 #[test]
 fn progress_is_read_back_and_nothing_else_is_taken_for_it() {
     for_each_input(|random| {
-        let mut ids = || (0..random.place(3)).map(|_| format!("id-{}", random.place(99))).collect::<Vec<_>>();
+        let mut ids = || (0..random.index(3)).map(|_| format!("id-{}", random.index(99))).collect::<Vec<_>>();
         let (lessons, challenges) = (ids(), ids());
         let text = serde_json::json!({ "lessons": lessons, "challenges": challenges }).to_string();
         let Ok(Document::Progress(read)) = Document::from_json(&text) else { panic!("{text}") };

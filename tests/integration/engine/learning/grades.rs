@@ -86,15 +86,15 @@ fn a_verb_that_is_not_allowed_does_not_count() {
 fn a_limit_counts_only_what_is_limited() {
     let challenge = challenge("done-without-an-answer");
     let crash = Action::Step(Verb::Crash { node: NodeId(0) });
-    assert_eq!(challenge.refuses(&crash, &[]), None);
+    assert_eq!(challenge.rejection(&crash, &[]), None);
     let recording = challenge.solved().expect("a solution");
     let interventions = &recording.interventions;
     let message = "the limit of this challenge is reached: crashes, 1 of 1";
-    assert_eq!(challenge.refuses(&crash, interventions).as_deref(), Some(message));
-    assert_eq!(challenge.refuses(&Action::Step(Verb::Settle), interventions), None);
+    assert_eq!(challenge.rejection(&crash, interventions).as_deref(), Some(message));
+    assert_eq!(challenge.rejection(&Action::Step(Verb::Settle), interventions), None);
     let counters = challenge.counters(interventions);
     assert_eq!(
-        counters.iter().map(|counter| (counter.name, counter.used, counter.most)).collect::<Vec<_>>(),
+        counters.iter().map(|counter| (counter.name, counter.used, counter.max)).collect::<Vec<_>>(),
         [("crashes", 1, 1)]
     );
 }
@@ -112,7 +112,7 @@ fn a_late_message_does_not_count() {
     assert!(has_event);
     let action = Action::Step(Verb::Slow { node: NodeId(0), by_us: 1_001_000 });
     let message = "a message can be in flight for at most 1000 ms in this challenge";
-    assert_eq!(challenge.refuses(&action, &[]).as_deref(), Some(message));
+    assert_eq!(challenge.rejection(&action, &[]).as_deref(), Some(message));
 }
 
 #[test]

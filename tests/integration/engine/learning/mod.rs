@@ -7,7 +7,7 @@ mod durations;
 mod errors;
 mod grades;
 mod lessons;
-mod refusals;
+mod rejections;
 mod rescues;
 mod statements;
 

@@ -47,7 +47,7 @@ fn run(scenario: Scenario) -> Session {
     let name = format!("{} {}", scenario.protocol.id, scenario.variant);
     let mut session = Session::try_new(scenario).unwrap_or_else(|error| panic!("{name}: {error}"));
     session.run();
-    if let Some(EndReason::Refused(reason)) = session.world().ended() {
+    if let Some(EndReason::Rejected(reason)) = session.world().ended() {
         panic!("{name}: {reason}");
     }
     session
@@ -269,7 +269,7 @@ fn the_correct_protocol_violates_nothing_in_these_scenarios() {
         let name = format!("correct {} on the scenario of {}", info.id, variant.id);
         let mut session = Session::try_new(Scenario { variant: "correct", ..scenario(info, variant) }).expect(&name);
         session.run();
-        if let Some(EndReason::Refused(reason)) = session.world().ended() {
+        if let Some(EndReason::Rejected(reason)) = session.world().ended() {
             assert!(reason.contains("no message in flight"), "{name}: {reason}");
         }
         let faults: Vec<String> = session.properties().iter().filter_map(failure_line).collect();
@@ -295,7 +295,7 @@ fn failed_properties(scenario: Scenario) -> Option<Vec<&'static str>> {
     session.run();
     let at_fault = |property: &Property| failure_line(property).map(|_| property.name);
     match session.world().ended() {
-        Some(EndReason::Refused(_)) => None,
+        Some(EndReason::Rejected(_)) => None,
         _ => Some(session.properties().iter().filter_map(at_fault).collect()),
     }
 }

@@ -3,13 +3,13 @@
 
 mod ben_or;
 mod broadcast;
+mod byzantine;
+mod byzantine_judged;
 mod example;
 mod floodset;
 mod inspection;
 mod lamport;
 mod leaderless_logs;
-mod liars;
-mod liars_judged;
 mod paxos_owners;
 mod pbft_repair;
 mod pseudocode;

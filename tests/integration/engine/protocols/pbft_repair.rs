@@ -1,7 +1,7 @@
 //! Tests how a PBFT replica catches up on missed messages while the clients are idle. The numbered deviations from the
 //! paper are listed in `docs/deviations.md`.
 
-use crate::protocols::liars::run;
+use crate::protocols::byzantine::run;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use serde_json::{Value, json};

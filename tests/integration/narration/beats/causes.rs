@@ -274,7 +274,7 @@ fn removed_entries_of_an_old_leader_are_reported_as_duplicates() {
 
 #[test]
 fn the_conflict_that_is_told_is_the_one_at_which_the_logs_fork() {
-    let session = Session::open(setup::liars::with_lying_leader(&fault_free_run("pbft", 3)).unwrap()).unwrap();
+    let session = Session::open(setup::byzantine::with_byzantine_leader(&fault_free_run("pbft", 3)).unwrap()).unwrap();
     let beats = narrate(&session, 1500);
     let fork = beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Violated { .. })).unwrap();
     let conflicts = beats[..fork].iter().filter(|beat| beat.sentence.contains(" instead."));
@@ -283,7 +283,7 @@ fn the_conflict_that_is_told_is_the_one_at_which_the_logs_fork() {
 
 #[test]
 fn the_logs_show_the_command_that_a_beat_speaks_of() {
-    let session = Session::open(setup::liars::with_lying_leader(&fault_free_run("raft", 5)).unwrap()).unwrap();
+    let session = Session::open(setup::byzantine::with_byzantine_leader(&fault_free_run("raft", 5)).unwrap()).unwrap();
     let mut player = Player::new(session, ViewOptions { columns: 6, details: None, top: 0, perspective: None }, || 0.0);
     let mut after_fork = 0;
     for _ in 0..24 {
@@ -311,7 +311,7 @@ fn after_a_heal_the_page_tells_what_becomes_of_the_entries_of_the_old_leader() {
         Player::new(session, ViewOptions { columns: 12, details: None, top: 0, perspective: None }, || 0.0);
     player.play();
     assert!(player.act(Action::Step(Verb::Heal)));
-    let titles = crate::beats::telling::frames(&mut player, |player| !player.narrated_beats().is_empty());
+    let titles = crate::beats::narrating::frames(&mut player, |player| !player.narrated_beats().is_empty());
     assert_eq!(titles.last(), Some(&format!("{leader} removes entries.")), "{titles:#?}");
     assert!(player.playing());
 }

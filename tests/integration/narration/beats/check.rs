@@ -49,7 +49,7 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
     };
     match &beat.claim {
         BeatClaim::Faults(faults) => faults.iter().try_for_each(|fault| check_fault(witness, fault, end))?,
-        BeatClaim::Lies { nodes, audiences } => {
+        BeatClaim::Equivocates { nodes, audiences } => {
             ensure!(
                 !nodes.is_empty()
                     && (*nodes, *audiences) == (world.byzantine_nodes(), world.byzantine_config().audiences)
@@ -312,7 +312,7 @@ fn check_timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence)
             );
         }
         Silence::Election => ensure!(before.cluster().role(node) != Some(NodeRole::Follower) && !summary.leads),
-        Silence::SecondFace => ensure!(after.byzantine_nodes().contains(node)),
+        Silence::SecondTwin => ensure!(after.byzantine_nodes().contains(node)),
         Silence::OwnQuorum => ensure!(summary.leads),
         Silence::Unknown if before.scenario().protocol.problem == Problem::Replication => {
             ensure!(summary.leader.is_none_or(|leader| leader == node));

@@ -2,16 +2,16 @@
 //! they are independent of the narrator.
 
 mod ballots;
+mod byzantine;
 mod causes;
 mod check;
 mod entries;
-mod liars;
+mod narrating;
 mod navigation;
 mod order;
 mod points;
 mod reasons;
 mod runs;
-mod telling;
 mod transcripts;
 mod witness;
 mod words;
@@ -79,7 +79,7 @@ fn examine(name: &str, session: &Session, counts: &mut BTreeMap<String, usize>) 
         let start = previous.map_or(session.world().events(), |beat: &Beat| beat.events.end);
         let result = check::form(beat, previous, start).and_then(|()| check::claim(&witness, beat));
         let result = result.and_then(|()| words::check(&witness, beat, &beats[..index]));
-        let result = result.and_then(|()| liars::check(&witness, beat));
+        let result = result.and_then(|()| byzantine::check(&witness, beat));
         let result = result.and_then(|()| causes::check(&witness, beat));
         let result =
             result.and_then(|()| FOCUSED_CHECKS.iter().try_for_each(|check| check(&witness, beat, &beats[..index])));

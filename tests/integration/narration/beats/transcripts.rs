@@ -84,10 +84,10 @@ fn ben_or_tells_how_each_node_comes_to_its_next_value() {
 #[test]
 fn a_refusal_has_its_reason() {
     let beats = narrate(&opened("partial/constrained-election-raft"), 2000);
-    let refusal = beats.iter().find(|beat| beat.name.contains("say no")).unwrap();
+    let rejection = beats.iter().find(|beat| beat.name.contains("say no")).unwrap();
     let sentence = "n0 and n4 refuse, because they still believe that n1 leads. n3 refuses, because its log is more up to \
         date than n2’s. So far, n2 has only itself; a quorum is three.";
-    assert_eq!(refusal.sentence, sentence);
+    assert_eq!(rejection.sentence, sentence);
 }
 
 #[test]

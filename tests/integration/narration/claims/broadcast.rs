@@ -85,8 +85,8 @@ pub fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
             let Some((mut future, command)) = probe(moment, sender) else { return Ok(()) };
             ensure!(future.eventually(|future| nodes.is_subset(deliverers(future, command))), "not from {sender}");
         }
-        BroadcastClaim::Behind { node, delivered, ahead, most } => {
-            ensure!(delivered < most && (delivered, most) == (witness.list(node).len(), witness.list(ahead).len()));
+        BroadcastClaim::Behind { node, delivered, ahead, max } => {
+            ensure!(delivered < max && (delivered, max) == (witness.list(node).len(), witness.list(ahead).len()));
         }
         BroadcastClaim::SendersDown(nodes) => ensure!(nodes.is_disjoint(witness.up) && clients_are_silent()),
         BroadcastClaim::ClientsWait => ensure!(clients_are_silent()),

@@ -235,7 +235,7 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
     let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     let shipped = |stem| Recording::new(library::find(stem).unwrap().try_scenario().unwrap());
-    let visitor = setup::liars::with_lying_leader(&session).unwrap();
+    let visitor = setup::byzantine::with_byzantine_leader(&session).unwrap();
     for recording in [visitor, shipped("raft-lying-leader"), shipped("pbft-lying-primary")] {
         let comparing = compared(recording, Kind::Protocols);
         let title = words::headline(&comparing.comparison, &[], Kind::Protocols, false).0;
@@ -248,10 +248,10 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
             let mut session = Session::try_new((*bar.scenario).clone()).unwrap();
             session.start_nodes();
             while session.world().byzantine_nodes().is_empty() && session.step() {}
-            let liar = session.world().byzantine_nodes().iter().next().unwrap();
-            assert!(session.world().leadership(liar).is_some(), "{}", bar.scenario.protocol.id);
+            let byzantine_node = session.world().byzantine_nodes().iter().next().unwrap();
+            assert!(session.world().leadership(byzantine_node).is_some(), "{}", bar.scenario.protocol.id);
             assert_eq!(comparing.violated_at(index).is_some(), bar.violated.is_some());
-            assert!(words::bar(bar, Kind::Protocols).1.contains(&format!("{liar} is Byzantine from")));
+            assert!(words::bar(bar, Kind::Protocols).1.contains(&format!("{byzantine_node} is Byzantine from")));
         }
         let left_out = comparing.left_out();
         assert!(left_out.iter().any(|protocol| protocol.id == "lamport"));

@@ -48,7 +48,7 @@ pub fn message(moment: &Moment<'_>) -> Checked {
     let contents = world.message_contents(slot);
     let mut facts = format!("{sender} {} {fields:?} {}", flight.to, contents.commands.len());
     let mut named: Vec<Command> = contents.commands.iter().map(|(_, command)| *command).collect();
-    for reference in [line.places.previous, line.places.stored, line.places.committed] {
+    for reference in [line.references.previous, line.references.stored, line.references.committed] {
         let real = entry(&then, sender, reference.position);
         // A message that waited for the disk may leave before the node has the entry that it has now.
         ensure!(

@@ -5,6 +5,7 @@
 //! `FIRST_VISITOR` sets the first seed.
 
 mod broadcast;
+mod byzantine;
 mod change;
 mod compare;
 mod decision;
@@ -15,7 +16,6 @@ mod headlines;
 mod known_cases;
 mod known_pictures;
 mod letters;
-mod liars;
 mod limits;
 mod log;
 mod main_button;
@@ -33,7 +33,7 @@ mod wording;
 
 use consensus_engine::scenario::{Model, Scenario};
 use consensus_views::claims::Claim;
-use consensus_views::claims::{LiarClaim, OrderClaim};
+use consensus_views::claims::{ByzantineClaim, OrderClaim};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::cases::{Case, cases};
 use test_support::effort::{TestEffort, env_number};
@@ -55,7 +55,9 @@ const CHECKS: &[(&str, Check)] = &[
     ("an order without a leader", |moment| {
         OrderClaim::about(moment.world).iter().try_for_each(|claim| order::check(claim, moment))
     }),
-    ("liars", |moment| LiarClaim::about(moment.world).iter().try_for_each(|claim| liars::check(claim, moment))),
+    ("liars", |moment| {
+        ByzantineClaim::about(moment.world).iter().try_for_each(|claim| byzantine::check(claim, moment))
+    }),
     ("open work", order::work),
     ("one moment", wording::one_moment),
     ("a missing quorum", wording::missing_quorum),
@@ -78,7 +80,7 @@ fn check(claim: &Claim, moment: &Moment<'_>) -> Checked {
         Claim::Rounds(claim) => decision::rounds(claim, moment),
         Claim::Broadcast(claim) => broadcast::check(claim, moment),
         Claim::Order(claim) => order::check(claim, moment),
-        Claim::Liars(claim) => liars::check(claim, moment),
+        Claim::Byzantine(claim) => byzantine::check(claim, moment),
         Claim::Stall(claim) => root_causes::check(claim, moment),
         Claim::Change(claim) => change::check(claim, moment),
         Claim::Limit(claim) => limits::check(claim, moment),
@@ -122,7 +124,7 @@ impl Findings {
             let summary = moment.summary();
             let seen_before = causes.len() + kinds.len();
             kinds.extend(summary.claims().map(kind_of));
-            causes.extend(summary.stall.map(|stall| stall.diagnosis.cause));
+            causes.extend(summary.stall.as_ref().map(|stall| stall.diagnosis.cause));
             if causes.len() + kinds.len() > seen_before {
                 self.examine(moment);
             }
@@ -181,17 +183,20 @@ fn what_visitors_who_act_in_the_picture_are_told_is_true() {
 
 #[test]
 fn what_visitors_are_told_about_a_lying_leader_is_true() {
-    let (mut findings, mut lies, mut forks) = (Findings::default(), 0, 0);
+    let (mut findings, mut equivocations, mut forks) = (Findings::default(), 0, 0);
     let effort = TestEffort::new(1080, 4000).overridden_by("MOMENTS");
     for seed in 0..effort.count / 60 {
-        visitor::visit_liar(seed, |moment| {
+        visitor::visit_byzantine(seed, |moment| {
             findings.examine(moment);
-            lies += u32::from(!moment.world.byzantine_nodes().is_empty());
+            equivocations += u32::from(!moment.world.byzantine_nodes().is_empty());
             forks += u32::from(moment.world.monitor().violated().is_some());
         });
     }
     findings.assert_none();
-    assert!(lies > effort.scaled(500) && forks > effort.scaled(50), "{lies} moments with a liar, {forks} after a fork");
+    assert!(
+        equivocations > effort.scaled(500) && forks > effort.scaled(50),
+        "{equivocations} moments with a liar, {forks} after a fork"
+    );
 }
 
 #[test]

@@ -67,8 +67,8 @@ fn root_cause(cause: &RootCause, moment: &Moment<'_>) -> Checked {
             ensure!(is_leaderless && candidates == available && !voters.is_empty());
             ensure!(Future::of(moment).later().session.world().leaderships().len() == world.leaderships().len());
         }
-        RootCause::Byzantine(liars) => {
-            ensure!(!liars.is_empty() && liars == world.byzantine_nodes());
+        RootCause::Byzantine(byzantine) => {
+            ensure!(!byzantine.is_empty() && byzantine == world.byzantine_nodes());
         }
         RootCause::Slowed(slowed) => {
             let is_slowed = |node| witness.all.iter().any(|other| world.network().slowness(node, other) > 0);

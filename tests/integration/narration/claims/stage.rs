@@ -7,8 +7,8 @@ use consensus_engine::properties::{Assumption, Status};
 use consensus_engine::protocol::{Command, LivenessCondition, NodeId, Problem};
 use consensus_engine::simulation::EndReason;
 use consensus_views::claims::Verdict;
-use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::EntryStyle;
+use consensus_views::protocols::twins::TwinStates;
 use consensus_views::state::sides::{Ability, SideNote};
 use test_support::ensure;
 use test_support::visitor::Moment;
@@ -42,15 +42,15 @@ pub fn sides(moment: &Moment<'_>) -> Checked {
 /// Checks the style of each log cell, and the number of waiting commands on a stalled side.
 pub fn logs(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
-    let sound = world.scenario().variant == "correct" && view.broken.is_none() && world.too_many_liars().is_none();
+    let sound = world.scenario().variant == "correct" && view.broken.is_none() && world.too_many_byzantine().is_none();
     if world.scenario().protocol.problem != Problem::Replication || view.cluster.perspective.is_some() || !sound {
         return Ok(());
     }
     let committed = |position| {
         witness.deliveries.iter().find(|delivery| delivery.position == position).map(|delivery| delivery.command)
     };
-    let faces = TwinStates::of(world, &view.cluster, &view.logs);
-    let lists = view.logs.lists.iter().chain(faces.iter().flat_map(|faces| &faces.second).map(|twin| &twin.list));
+    let twins = TwinStates::of(world, &view.cluster, &view.logs);
+    let lists = view.logs.lists.iter().chain(twins.iter().flat_map(|twins| &twins.second).map(|twin| &twin.list));
     for (node, cell) in lists.flat_map(|log| log.cells.iter().flatten().map(|cell| (log.node, cell))) {
         let matches_cell = |command: Command| {
             command.is_noop() == cell.text.is_empty() && (command.is_noop() || is_named(world, command, &cell.text))
@@ -60,7 +60,7 @@ pub fn logs(moment: &Moment<'_>) -> Checked {
             |node: NodeId| world.cluster().summary(node).is_some_and(|summary| summary.committed >= cell.position);
         let side = view.cluster.sides.iter().position(|side| side.nodes.contains(node)).unwrap();
         let is_after_line = view.logs.columns[view.logs.lines[side].after..].contains(&cell.position);
-        let is_true = match cell.look {
+        let is_true = match cell.style {
             // The tests in `entries` check when an entry is chosen.
             EntryStyle::Unheard if is_after_line => committed(cell.position).is_none_or(matches_cell),
             EntryStyle::Confirmed | EntryStyle::Unheard => {

@@ -115,7 +115,8 @@ fn the_timeline_does_not_call_a_pause_unstable() {
         "script": [{ "at_ms": 500, "do": "pause", "node": 0 }], "stop": { "at_ms": 1000 }
     });
     let view = view(&mut run(&file.to_string()));
-    let labels: Vec<&str> = view.story.stretches.iter().map(|period| timeline::words::stretch(period.kind)).collect();
+    let labels: Vec<&str> =
+        view.story.disruptions.iter().map(|period| timeline::words::disruption(period.kind)).collect();
     assert_eq!(labels, ["Δ suspended"]);
 }
 

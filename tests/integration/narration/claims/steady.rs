@@ -73,12 +73,12 @@ impl Sample {
                 && (!witness.deliveries.is_empty() || world.scenario().protocol.model().randomised);
         let asked_at = pending.filter(|_| !is_over).map_or(world.now(), |operation| operation.invoked.0);
         let summary = moment.summary();
-        let lying_since = if world.byzantine_nodes().is_empty() { 0 } else { world.byzantine_config().from_us };
-        let fault_at = world.stable_since().max(lying_since);
+        let byzantine_since = if world.byzantine_nodes().is_empty() { 0 } else { world.byzantine_config().from_us };
+        let fault_at = world.stable_since().max(byzantine_since);
         Sample {
             progress_at,
             has_progress_title: summary.title.iter().any(reports_progress),
-            root_cause: summary.stall.map(|stall| stall.cause),
+            root_cause: summary.stall.as_ref().map(|stall| stall.cause),
             waited: world.now().saturating_sub(progress_at.max(asked_at).max(fault_at)),
             fault_at,
             gist: format!("{} {}", view.headline.title, view.headline.lead.0),

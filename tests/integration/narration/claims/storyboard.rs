@@ -209,7 +209,7 @@ fn the_storyboards_of_random_visitors_are_true() {
                 }
             }
         };
-        if seed % 12 == 11 { visitor::visit_liar(seed / 12, examine) } else { visitor::visit(case, examine) }
+        if seed % 12 == 11 { visitor::visit_byzantine(seed / 12, examine) } else { visitor::visit(case, examine) }
     }
 }
 

@@ -17,7 +17,7 @@ use serde_json::json;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum FaultKind {
     Variant,
-    Liars,
+    Byzantine,
     LostDisks,
     Crashes,
     /// A restart in a protocol without recovery.
@@ -32,13 +32,13 @@ pub enum FaultKind {
 const TIMING: &[FaultKind] =
     &[FaultKind::Partition, FaultKind::Slowdown, FaultKind::Pause, FaultKind::Skew, FaultKind::Asynchrony];
 const OTHERS: &[FaultKind] =
-    &[FaultKind::Variant, FaultKind::Liars, FaultKind::LostDisks, FaultKind::Crashes, FaultKind::Restart];
+    &[FaultKind::Variant, FaultKind::Byzantine, FaultKind::LostDisks, FaultKind::Crashes, FaultKind::Restart];
 
 /// Returns the injected faults that `culprit` blames.
 fn blamed_faults(culprit: &Culprit) -> &'static [FaultKind] {
     match culprit {
         Culprit::MissingRule(_) => &[FaultKind::Variant],
-        Culprit::Liars(_) => &[FaultKind::Liars],
+        Culprit::Byzantine(_) => &[FaultKind::Byzantine],
         Culprit::Broken(StableStorage, _) => &[FaultKind::LostDisks],
         Culprit::Broken(AtMostF, _) => &[FaultKind::Crashes],
         Culprit::Broken(CrashStop, _) => &[FaultKind::Restart],
@@ -46,7 +46,7 @@ fn blamed_faults(culprit: &Culprit) -> &'static [FaultKind] {
         Culprit::Broken(DelayWithinDelta, _) => &[FaultKind::Slowdown],
         Culprit::Broken(StepsWithinDelta, _) => &[FaultKind::Pause],
         Culprit::Broken(PerfectClocks | DriftWithinRho | LeaseClocks, _) => &[FaultKind::Skew],
-        Culprit::Broken(DeltaIsTold | WithinItsRound, _) => TIMING,
+        Culprit::Broken(DeltaIsKnown | WithinItsRound, _) => TIMING,
         Culprit::Broken(..) | Culprit::Timing(_) => &[],
     }
 }
@@ -65,12 +65,12 @@ fn with_faults(protocol: &'static AnyProtocol, seed: u64, injected: &[FaultKind]
         scenario = accepted(Scenario { variant: variant.id, ..scenario.clone() }, scenario);
     }
     let nodes = usize::from(scenario.nodes);
-    let liars = if has(FaultKind::Liars) { nodes / 2 } else { protocol.tolerated_byzantine_nodes(nodes) };
-    if liars > 0 && protocol.allows_byzantine_nodes() {
-        let mut lying = scenario.clone();
-        lying.settings.retain(|(name, _)| *name != "liars");
-        lying.settings.push(("liars", SettingValue::Integer(liars as u64)));
-        scenario = accepted(lying, scenario);
+    let byzantine = if has(FaultKind::Byzantine) { nodes / 2 } else { protocol.tolerated_byzantine_nodes(nodes) };
+    if byzantine > 0 && protocol.allows_byzantine_nodes() {
+        let mut changed = scenario.clone();
+        changed.settings.retain(|(name, _)| *name != "liars");
+        changed.settings.push(("liars", SettingValue::Integer(byzantine as u64)));
+        scenario = accepted(changed, scenario);
     }
     if has(FaultKind::Asynchrony) && is_synchronous {
         scenario.network = Network { model: Model::PartiallySynchronous, gst_us: 2_000_000, ..scenario.network };
@@ -140,7 +140,8 @@ fn a_random_run_does_not_violate_the_same_property_without_what_is_blamed() {
         }
     }
     assert!(wrong.is_empty(), "{} of {}: {wrong:#?}", wrong.len(), seen.len());
-    for kind in [FaultKind::Variant, FaultKind::Liars, FaultKind::LostDisks, FaultKind::Partition, FaultKind::Slowdown]
+    for kind in
+        [FaultKind::Variant, FaultKind::Byzantine, FaultKind::LostDisks, FaultKind::Partition, FaultKind::Slowdown]
     {
         assert!(seen.contains(&&[kind][..]), "no run blames {kind:?}");
     }
@@ -160,7 +161,7 @@ fn a_shipped_run_blames_its_missing_rule_or_what_it_is_about() {
                 scenario.script.iter_mut().for_each(|step| step.optional = true);
                 assert!(violated(&run(&scenario)).is_empty(), "{}", shipped.stem);
             }
-            [Culprit::Liars(_)] => others.push((shipped.stem, "liars")),
+            [Culprit::Byzantine(_)] => others.push((shipped.stem, "liars")),
             [Culprit::Broken(assumption, _)] => others.push((shipped.stem, assumption.name())),
             several => panic!("{}: {several:?}", shipped.stem),
         }
@@ -229,7 +230,7 @@ fn a_rule_is_blamed_only_if_the_correct_protocol_does_better() {
 fn the_page_names_a_rule_only_behind_a_violation_that_it_causes() {
     let names_rule = |scenario: &Scenario| {
         let world = run(scenario);
-        Culprit::rule_behind(&world, BrokenGuarantee::of(&world).unwrap().event).is_some()
+        Culprit::rule_that_causes(&world, BrokenGuarantee::of(&world).unwrap().event).is_some()
     };
     assert!(names_rule(&library::bug("raft", "commit-older-term").unwrap().try_scenario().unwrap()));
     assert!(!names_rule(&wiped("raft", "commit-older-term", json!({}))));

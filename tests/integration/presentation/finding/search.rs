@@ -9,10 +9,10 @@ fn index() -> Index {
     let mut index = Index::new();
     lessons().iter().for_each(|lesson| index.add_lesson(lesson));
     challenges().iter().for_each(|challenge| index.add_challenge(challenge));
-    index.add_place("Homework", "Make a handout for your students.", "assignment", "?page=homework");
-    index.add_place("Map", "Every protocol in every network.", "overview", "?page=map");
-    index.add_place("Costs", "The messages of one command.", "cheap", "?page=costs");
-    index.add_place("Test me", "Ten mixed questions.", "exam", "?page=test");
+    index.add_page("Homework", "Make a handout for your students.", "assignment", "?page=homework");
+    index.add_page("Map", "Every protocol in every network.", "overview", "?page=map");
+    index.add_page("Costs", "The messages of one command.", "cheap", "?page=costs");
+    index.add_page("Test me", "Ten mixed questions.", "exam", "?page=test");
     index.add_exercise("Write an acceptor", "Program one role of Paxos.", "javascript", "?workbench=acceptor");
     let mut sections = Vec::new();
     let read =
@@ -169,9 +169,9 @@ fn the_chapter_comes_before_the_manual() {
 #[test]
 fn a_complete_word_is_preferred_to_the_longer_words_that_begin_with_it() {
     let mut index = Index::new();
-    index.add_place("Labels", "The names of the buttons.", "", "?labels");
-    index.add_place("Planets", "They move.", "", "?planets");
-    index.add_place("Courses", "Ready for Tuesday.", "lab lecture plan", "?courses");
+    index.add_page("Labels", "The names of the buttons.", "", "?labels");
+    index.add_page("Planets", "They move.", "", "?planets");
+    index.add_page("Courses", "Ready for Tuesday.", "lab lecture plan", "?courses");
     let found = |query: &str| index.search(query).iter().map(name).collect::<Vec<_>>();
     assert_eq!(found("lab")[0], "Place Courses");
     assert!(!found("lab").contains(&"Place Labels".to_owned()));
@@ -200,7 +200,7 @@ fn a_scenario_is_listed_once_and_a_longer_word_comes_after_the_word_itself() {
         assert!(runs.windows(2).all(|pair| pair[0] != pair[1]), "{query}: {runs:?}");
     }
     let first: Vec<Kind> = index.search("exam").iter().take(7).map(|hit| hit.kind).collect();
-    assert!(first.iter().all(|kind| matches!(kind, Kind::Place | Kind::Practice)), "{first:?}");
+    assert!(first.iter().all(|kind| matches!(kind, Kind::Page | Kind::Practice)), "{first:?}");
 }
 
 #[test]

@@ -109,7 +109,7 @@ fn every_text_of_a_shipped_lesson_can_be_edited_up_to_the_limit_of_the_format() 
             if file.pointer(&field.pointer).is_none() || !forms.insert(field.pointer.replace(char::is_numeric, "")) {
                 continue;
             }
-            for (length, fits) in [(field.most_characters, true), (field.most_characters + 1, false)] {
+            for (length, fits) in [(field.max_chars, true), (field.max_chars + 1, false)] {
                 let mut file = file.clone();
                 *file.pointer_mut(&field.pointer).unwrap() = json!("é".repeat(length));
                 assert_eq!(Lesson::from_json(&file.to_string()).is_ok(), fits, "{}", field.pointer);

@@ -126,14 +126,14 @@ const TOKENS: &[&str] = &[
 
 /// Applies one random mutation to `bytes`. With `use_tokens`, the mutation may insert one of [`TOKENS`].
 fn mutate(random: &mut Random, bytes: &mut Vec<u8>, use_tokens: bool) {
-    let start = random.place(bytes.len() + 1);
-    let end = (start + random.place(12)).min(bytes.len());
+    let start = random.index(bytes.len() + 1);
+    let end = (start + random.index(12)).min(bytes.len());
     match random.bits() % 6 {
-        0 if start < bytes.len() => bytes[start] ^= 1 << random.place(8),
+        0 if start < bytes.len() => bytes[start] ^= 1 << random.index(8),
         1 => drop(bytes.drain(start..end)),
         2 => {
             let copy = bytes[start..end].to_vec();
-            let to = random.place(bytes.len() + 1);
+            let to = random.index(bytes.len() + 1);
             bytes.splice(to..to, copy);
         }
         3 => bytes.truncate(start),
@@ -152,10 +152,10 @@ fn mutate_json(random: &mut Random, value: &mut serde_json::Value) {
     };
     if child_count == 0 || random.once_in(8) {
         let tokens: Vec<Value> = TOKENS.iter().filter_map(|token| serde_json::from_str(token).ok()).collect();
-        *value = tokens[random.place(tokens.len())].clone();
+        *value = tokens[random.index(tokens.len())].clone();
         return;
     }
-    let index = random.place(child_count);
+    let index = random.index(child_count);
     match value {
         Value::Array(items) if random.once_in(10) => drop(items.remove(index)),
         Value::Array(items) if random.once_in(10) => items.push(items[index].clone()),

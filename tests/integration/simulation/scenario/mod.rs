@@ -3,5 +3,5 @@
 mod format;
 mod fuzz;
 mod link;
-mod refusals;
-mod script_refusals;
+mod rejections;
+mod script_rejections;

@@ -230,7 +230,7 @@ fn a_role_that_fits_no_node_or_repeats_one_is_rejected() {
     ] {
         step["at_ms"] = json!(2000);
         let session = run("raft", partially_synchronous(), json!([step]), json!({}));
-        assert_eq!(session.world().ended(), Some(&EndReason::Refused(format!("script[0]: {message}"))));
+        assert_eq!(session.world().ended(), Some(&EndReason::Rejected(format!("script[0]: {message}"))));
     }
 }
 
@@ -248,7 +248,7 @@ fn an_optional_step_may_be_impossible() {
         json!({}),
     )));
     let end_reason = session.unwrap().world().ended().cloned();
-    assert_eq!(end_reason, Some(EndReason::Refused("script[0]: no node leads".to_owned())));
+    assert_eq!(end_reason, Some(EndReason::Rejected("script[0]: no node leads".to_owned())));
 }
 
 #[test]

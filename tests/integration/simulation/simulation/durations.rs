@@ -79,7 +79,7 @@ fn the_longest_time_without_a_leader_agrees_with_the_leaderships() {
         }
         verdicts.dedup();
         assert_eq!(verdicts, [false, true], "seed {seed}");
-        let (_, intervals) = evaluation.stretches().next().unwrap();
+        let (_, intervals) = evaluation.intervals().next().unwrap();
         assert_eq!((intervals.longest.unwrap().length_us(), intervals.present), (gap, None), "seed {seed}");
         assert_eq!(longest_interval(&condition(json!({ "leaders": 0 })), &world), intervals.longest);
     }

@@ -40,7 +40,7 @@ fn random_recordings_run() {
         session.seek(end / 2);
         session.report();
         events += u64::from(end);
-        rejected += u32::from(matches!(session.head().ended(), Some(EndReason::Refused(_))));
+        rejected += u32::from(matches!(session.head().ended(), Some(EndReason::Rejected(_))));
     }
     assert!(events > effort.scaled(200_000) && rejected > effort.scaled(5), "{events} events, {rejected} refused");
 }

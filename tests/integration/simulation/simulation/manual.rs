@@ -12,7 +12,7 @@ fn run_manual(protocol: &str, script: Value) -> Session {
 
 fn step_error(protocol: &str, script: Value) -> String {
     match run_manual(protocol, script).world().ended() {
-        Some(EndReason::Refused(error)) => error.clone(),
+        Some(EndReason::Rejected(error)) => error.clone(),
         other => panic!("{other:?}"),
     }
 }

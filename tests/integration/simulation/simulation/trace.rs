@@ -36,7 +36,7 @@ fn every_message_and_write_of_a_random_run_goes_back_to_its_handler() {
             sends[message.handler as usize] += usize::from(message.original == message.id);
             copies += usize::from(message.original != message.id);
             waited += usize::from(message.original == message.id && message.handler < message.record.sent);
-            from_twin += usize::from(message.face == Some(1));
+            from_twin += usize::from(message.twin == Some(1));
         }
         events.iter().flat_map(|event| &event.durable).for_each(|handler| writes[*handler as usize] += 1);
         for (index, event) in events.iter().enumerate() {

@@ -67,7 +67,7 @@ fn seeking_anywhere_shows_what_a_straight_replay_shows() {
 
 fn action(random: &mut Random, session: &Session) -> Action {
     let nodes = session.scenario().nodes;
-    let node = NodeId(random.place(nodes.into()) as u8);
+    let node = NodeId(random.index(nodes.into()) as u8);
     let to = NodeId((node.0 + 1) % nodes);
     let in_flight: Vec<u32> = session.world().in_flight().map(|(_, flight)| flight.id).collect();
     let id =
@@ -110,7 +110,7 @@ fn random_user_action(random: &mut Random, session: &mut Session) {
         5 => {
             session.undo();
         }
-        6 => session.switch(random.place(session.branches().len() + 1)),
+        6 => session.switch(random.index(session.branches().len() + 1)),
         7 => {
             session.next_milestone(500);
         }

@@ -26,7 +26,7 @@ pub const ALL: [(&str, Check); 15] = [
     ("a beat is not drawn", beat_is_drawn),
     ("a message has no path", paths_are_drawn),
     ("an all-to-all round is a heap", rounds_are_uncluttered),
-    ("a face has the wrong audience", faces),
+    ("a face has the wrong audience", twins),
     ("a way runs through words", ways_are_clear),
     ("a message flies through a partition", walls_stop_messages),
     ("a late message seems to arrive first", late_is_behind),
@@ -44,7 +44,7 @@ fn ensure(holds: bool, why: impl FnOnce() -> String) -> Checked {
 
 /// Returns the rows of the nodes, including the second twin of each Byzantine node.
 fn rows<'a>(moment: &'a Moment<'_>) -> impl Iterator<Item = &'a Row> {
-    moment.layout.board.rows.iter().chain(&moment.layout.board.second_faces)
+    moment.layout.board.rows.iter().chain(&moment.layout.board.second_twins)
 }
 
 /// Returns the rows of one node as one box.
@@ -70,7 +70,7 @@ fn boxes(moment: &Moment<'_>) -> Vec<(String, Rect)> {
         let corner = if board.gutter.is_ring() { 0.15 * row.disc.width } else { 0.0 };
         boxes.push((format!("the node {}", row.node), row.disc.grown(-corner)));
         boxes.extend(row.role.first().map(|line| (format!("the role “{}”", line.text), row.role_area)));
-        boxes.extend(row.inbox.cards.iter().map(|card| (format!("the card {:?}", card.face), card.area)));
+        boxes.extend(row.inbox.cards.iter().map(|card| (format!("the card {:?}", card.label), card.area)));
         boxes.extend(row.inbox.arrow.map(|area| ("an arrow".to_owned(), area)));
     }
     boxes.extend(board.notes.iter().map(|note| (format!("the note {:?}", note.lines), note.area)));
@@ -142,15 +142,15 @@ fn texts_fit(moment: &Moment<'_>) -> Checked {
         row.role.iter().try_for_each(|line| fits(&line.text, line.kind != RoleKind::Fact, row.role_area.width))?;
         for card in &row.inbox.cards {
             let name = card
-                .face
+                .label
                 .sign
                 .as_ref()
                 .filter(|sign| sign.glyph == Glyph::Command)
                 .and_then(|sign| sign.name.as_deref());
-            let top = format!("{}{}", name.unwrap_or_default(), card.face.title);
+            let top = format!("{}{}", name.unwrap_or_default(), card.label.title);
             let lines =
-                if card.two_lines { vec![top, card.face.sender.clone()] } else { vec![top + &card.face.sender] };
-            lines.iter().chain([&card.face.kinds]).try_for_each(|line| fits(line, false, card.area.width - 4.0))?;
+                if card.two_lines { vec![top, card.label.sender.clone()] } else { vec![top + &card.label.sender] };
+            lines.iter().chain([&card.label.kinds]).try_for_each(|line| fits(line, false, card.area.width - 4.0))?;
         }
     }
     Ok(())
@@ -166,9 +166,10 @@ fn labels_touch(moment: &Moment<'_>) -> Checked {
 /// list of its messages.
 fn reachable(moment: &Moment<'_>) -> Checked {
     let (world, by_hand) = (moment.world, moment.content.cluster.manual && !moment.content.cluster.scripted);
-    let is_narrated = |id| moment.telling.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
+    let is_narrated =
+        |id| moment.frame_state.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
     let waits = |flight: &InFlight| {
-        let is_stationary = flight.held && !moment.telling.playing;
+        let is_stationary = flight.held && !moment.frame_state.playing;
         by_hand && flight.held || is_stationary && flight.from != flight.to && !is_narrated(flight.id)
     };
     for (_, flight) in
@@ -184,7 +185,7 @@ fn reachable(moment: &Moment<'_>) -> Checked {
         };
         let is_in_place = if !board.gutter.is_ring() {
             area_of(moment, row.node).contains(card.area)
-        } else if card.face.sign.is_some() && flight.from != flight.to {
+        } else if card.label.sign.is_some() && flight.from != flight.to {
             flow.lanes.iter().any(is_on_lane)
         } else {
             card.area.grown(40.0).meets(row.disc)
@@ -205,13 +206,13 @@ fn reachable(moment: &Moment<'_>) -> Checked {
         ensure(card.area.width >= min_width && card.area.height >= min_size, || {
             format!("{card:?} is too small for a finger")
         })?;
-        let is_labelled = match &card.face.sign {
-            Some(_) => card.messages.len() == 1 && card.face.sender.contains(&flight.from.to_string()),
-            None => card.face.title.starts_with(&card.messages.len().to_string()) || card.face.title == "99+",
+        let is_labelled = match &card.label.sign {
+            Some(_) => card.messages.len() == 1 && card.label.sender.contains(&flight.from.to_string()),
+            None => card.label.title.starts_with(&card.messages.len().to_string()) || card.label.title == "99+",
         };
         ensure(is_labelled, || format!("{card:?} for {flight:?}"))?;
         let (kinds, kind_name) =
-            (&card.face.kinds, world.scenario().protocol.message_kinds()[usize::from(flight.kind)].name);
+            (&card.label.kinds, world.scenario().protocol.message_kinds()[usize::from(flight.kind)].name);
         let hides_a_kind = !["", "late", "wait", "waits"].contains(&kinds.as_str())
             && !kinds.ends_with('…')
             && !kinds.split(", ").any(|kind| kind == kind_name);
@@ -223,7 +224,7 @@ fn reachable(moment: &Moment<'_>) -> Checked {
 /// Checks that exactly the messages of the beat have arrows from sender to receiver. An all-to-all round of more than
 /// eight messages shows only those to one node.
 fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
-    let (Some(beat), Layout { flow, .. }) = (moment.telling.beat, &moment.layout) else { return Ok(()) };
+    let (Some(beat), Layout { flow, .. }) = (moment.frame_state.beat, &moment.layout) else { return Ok(()) };
     let node_at = |at: Point| row_at(moment, at).map(|row| row.node);
     let drawn =
         flow.ways.iter().map(|way| (node_at(way.arc.at(0.0)), node_at(way.arc.at(1.0)), way.end != End::Arrowhead));
@@ -290,14 +291,14 @@ fn is_all_to_all(moment: &Moment<'_>, kind: u8) -> bool {
 fn rounds_are_uncluttered(moment: &Moment<'_>) -> Checked {
     let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
     for placed in board.work.iter().filter(|placed| !placed.tallies.is_empty()) {
-        let work = moment.content.work.and_then(|open| open.of_twin(placed.node, placed.face)).unwrap();
+        let work = moment.content.work.and_then(|open| open.of_twin(placed.node, placed.twin)).unwrap();
         for (shown, tally) in placed.tallies.iter().zip(&work.tallies).filter(|(shown, _)| shown.count.is_none()) {
             let seats = world.scenario().nodes.into();
             let heard: Vec<bool> = NodeId::all(seats).map(|node| tally.heard.contains(node)).collect();
             ensure(shown.seats == heard, || format!("{shown:?} for {tally:?}"))?;
         }
     }
-    if moment.telling.beat.is_some() || moment.question || world.network().manual() {
+    if moment.frame_state.beat.is_some() || moment.question || world.network().manual() {
         return Ok(());
     }
     let is_drawn = |id| flow.marks.iter().any(|mark| mark.id == Some(id) && !mark.selected);
@@ -313,26 +314,26 @@ fn rounds_are_uncluttered(moment: &Moment<'_>) -> Checked {
 
 /// Checks that a Byzantine node that is up has two rows, that each frame holds only one twin and its audience, and that
 /// no arrow joins a twin to the other twin's audience.
-fn faces(moment: &Moment<'_>) -> Checked {
+fn twins(moment: &Moment<'_>) -> Checked {
     let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
-    let split: NodeSet = board.second_faces.iter().map(|row| row.node).collect();
+    let split: NodeSet = board.second_twins.iter().map(|row| row.node).collect();
     ensure(split == world.byzantine_nodes().intersection(world.up()), || format!("{split:?} have two rows"))?;
     let heard = |row: &Row| world.byzantine_config().audiences.iter().position(|audience| audience.contains(row.node));
     for frame in &board.audiences {
         let inside = rows(moment).filter(|row| frame.contains(row.disc));
-        let faces: BTreeSet<usize> = inside.map(|row| heard(row).unwrap_or(row.face)).collect();
-        ensure(faces.len() == 1 && split.len() == 1, || format!("{frame:?} holds the faces {faces:?}"))?;
+        let twins: BTreeSet<usize> = inside.map(|row| heard(row).unwrap_or(row.twin)).collect();
+        ensure(twins.len() == 1 && split.len() == 1, || format!("{frame:?} holds the faces {twins:?}"))?;
     }
     // A twin with no visible committed entry has its commit line before the first column, whatever the other twin has
     // committed.
-    for face in moment.content.faces.iter().filter(|faces| faces.are_too_many).flat_map(|faces| &faces.second) {
-        let row = board.second_faces.iter().find(|row| row.node == face.node.id).unwrap();
+    for twin in moment.content.twins.iter().filter(|twins| twins.are_too_many).flat_map(|twins| &twins.second) {
+        let row = board.second_twins.iter().find(|row| row.node == twin.node.id).unwrap();
         let line = board.commit_lines.iter().find(|line| (line.area.y..line.area.bottom()).contains(&row.disc.y));
         let hearers =
             moment.content.logs.lists.iter().filter(|list| world.byzantine_config().audiences[1].contains(list.node));
-        let lists = hearers.chain(moment.content.faces.iter().flat_map(|faces| &faces.second).map(|face| &face.list));
+        let lists = hearers.chain(moment.content.twins.iter().flat_map(|twins| &twins.second).map(|twin| &twin.list));
         let has_committed =
-            lists.flat_map(|list| list.cells.iter().flatten()).any(|cell| cell.look >= EntryStyle::Unheard);
+            lists.flat_map(|list| list.cells.iter().flatten()).any(|cell| cell.style >= EntryStyle::Unheard);
         let has_stripes = moment.content.overview.is_some_and(|overview| !overview.segments.is_empty());
         ensure(has_committed || has_stripes || line.is_none_or(|line| line.area.x < board.sizes.list()), || {
             format!("{line:?}")
@@ -340,8 +341,12 @@ fn faces(moment: &Moment<'_>) -> Checked {
     }
     for way in &flow.ways {
         let Some((one, other)) = row_at(moment, way.arc.at(0.0)).zip(row_at(moment, way.arc.at(1.0))) else { continue };
-        for (liar, listener) in [(one, other), (other, one)].into_iter().filter(|(row, _)| split.contains(row.node)) {
-            ensure(heard(listener).is_none_or(|face| face == liar.face), || format!("{way:?} of {}", liar.node))?;
+        for (byzantine_node, listener) in
+            [(one, other), (other, one)].into_iter().filter(|(row, _)| split.contains(row.node))
+        {
+            ensure(heard(listener).is_none_or(|twin| twin == byzantine_node.twin), || {
+                format!("{way:?} of {}", byzantine_node.node)
+            })?;
         }
     }
     Ok(())
@@ -350,7 +355,10 @@ fn faces(moment: &Moment<'_>) -> Checked {
 /// Checks that, on a wide stage, no arrow of a beat crosses an inbox or the note beside a partition.
 fn ways_are_clear(moment: &Moment<'_>) -> Checked {
     let Layout { board, flow, .. } = &moment.layout;
-    if moment.telling.beat.is_none() || moment.room.width < 60.0 * moment.room.font || moment.content.inboxes.by_hand {
+    if moment.frame_state.beat.is_none()
+        || moment.room.width < 60.0 * moment.room.font
+        || moment.content.inboxes.by_hand
+    {
         return Ok(());
     }
     let notes = board.notes.iter().filter(|note| matches!(note.kind, NoteKind::Side(_))).map(|note| note.area);
@@ -368,7 +376,7 @@ fn ways_are_clear(moment: &Moment<'_>) -> Checked {
 /// partition.
 fn walls_stop_messages(moment: &Moment<'_>) -> Checked {
     let Layout { board, flow, .. } = &moment.layout;
-    if moment.telling.beat.iter().flat_map(|beat| &beat.messages).any(|message| message.fate == Fate::Arrived) {
+    if moment.frame_state.beat.iter().flat_map(|beat| &beat.messages).any(|message| message.fate == Fate::Arrived) {
         return Ok(());
     }
     for way in flow.ways.iter().filter(|way| matches!(way.kind, WayKind::Message(..))) {
@@ -384,13 +392,17 @@ fn walls_stop_messages(moment: &Moment<'_>) -> Checked {
 /// overtake it.
 fn late_is_behind(moment: &Moment<'_>) -> Checked {
     let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
-    if moment.telling.playing || moment.telling.beat.is_some() || flow.marks.len() > 9 || world.network().manual() {
+    if moment.frame_state.playing
+        || moment.frame_state.beat.is_some()
+        || flow.marks.len() > 9
+        || world.network().manual()
+    {
         return Ok(());
     }
     let distance_left = |flight: &InFlight| {
         let mark = flow.marks.iter().find(|mark| mark.id == Some(flight.id))?;
-        let face = moment.content.faces.and_then(|faces| faces.heard_by(flight.from));
-        let heard = rows(moment).find(|row| (row.node, Some(row.face)) == (flight.to, face));
+        let twin = moment.content.twins.and_then(|twins| twins.heard_by(flight.from));
+        let heard = rows(moment).find(|row| (row.node, Some(row.twin)) == (flight.to, twin));
         if let Some(lane) = flow.lanes.iter().find(|lane| (lane.from, lane.to) == (flight.from, flight.to)) {
             return Some(mark.area.middle().distance(lane.arc.at(1.0)));
         }
@@ -442,7 +454,7 @@ fn legend(moment: &Moment<'_>) -> Checked {
     let room = Rect::new(0.0, 0.0, moment.room.width, board.legend.height);
     ensure(entries.iter().all(|(_, area)| room.contains(*area)), || format!("{entries:?} leave {room:?}"))?;
     let explains = |sample: Sample| board.legend.entries.iter().any(|(_, entry)| entry.sample == sample);
-    let second = || content.faces.iter().flat_map(|faces| &faces.second).map(|face| &face.list);
+    let second = || content.twins.iter().flat_map(|twins| &twins.second).map(|twin| &twin.list);
     let cells = || content.logs.lists.iter().chain(second()).flat_map(|list| list.cells.iter().flatten());
     // A legend of one line may leave out what matters least.
     let is_right = |is_explained: bool, is_shown: bool| {
@@ -450,7 +462,7 @@ fn legend(moment: &Moment<'_>) -> Checked {
     };
     let styles = [
         (TileStyle::Committed, Sample::Committed),
-        (TileStyle::NotTold, Sample::Unheard),
+        (TileStyle::Unheard, Sample::Unheard),
         (TileStyle::Chosen, Sample::Chosen),
         (TileStyle::Uncommitted, Sample::Uncommitted),
     ];
@@ -460,7 +472,7 @@ fn legend(moment: &Moment<'_>) -> Checked {
             ensure(is_right(explains(sample), is_shown), || format!("{sample:?}"))?;
         }
     }
-    let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).filter_map(|card| card.face.sign.as_ref());
+    let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).filter_map(|card| card.label.sign.as_ref());
     let shown: Vec<Glyph> = cards.map(|sign| sign.glyph).collect();
     for glyph in [Glyph::Ask, Glyph::Yes, Glyph::No] {
         // A compact stage has no line that names the votes of a round, so its legend does.

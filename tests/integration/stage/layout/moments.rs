@@ -16,10 +16,10 @@ use consensus_stage::topics::Topics;
 use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
-use consensus_views::protocols::faces::TwinStates;
 use consensus_views::protocols::logs::Logs;
 use consensus_views::protocols::past::Past;
 use consensus_views::protocols::picture::Picture;
+use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::setup;
 use consensus_views::state::cluster::Cluster;
@@ -51,7 +51,7 @@ pub struct Moment<'a> {
     pub world: &'a World,
     pub room: Room,
     pub content: Content<'a>,
-    pub telling: FrameState<'a>,
+    pub frame_state: FrameState<'a>,
     /// Whether a lesson asks what the moving messages will do.
     pub question: bool,
     pub layout: Layout,
@@ -60,7 +60,7 @@ pub struct Moment<'a> {
 impl Moment<'_> {
     /// Returns how to find this moment again.
     pub fn describe(&self) -> String {
-        let (scenario, beat) = (self.world.scenario(), self.telling.beat.map(|beat| &beat.name));
+        let (scenario, beat) = (self.world.scenario(), self.frame_state.beat.map(|beat| &beat.name));
         let (visitor, protocol, event) = (self.visitor, scenario.protocol.id, self.world.events());
         format!(
             "visitor {visitor}, {protocol} on {} nodes, event {event}, {:?}, beat {beat:?}",
@@ -70,7 +70,7 @@ impl Moment<'_> {
 
     /// Returns whether the messages have stopped moving.
     pub fn is_at_rest(&self) -> bool {
-        self.telling.beat.map_or(!self.telling.playing, |_| self.telling.progress >= 1.0)
+        self.frame_state.beat.map_or(!self.frame_state.playing, |_| self.frame_state.progress >= 1.0)
     }
 
     /// Counts the features that this moment exercises, so that the test can assert its coverage.
@@ -79,7 +79,7 @@ impl Moment<'_> {
         let cards = || board.rows.iter().flat_map(|row| &row.inbox.cards);
         let is_large = self.room.width > 55.0 * self.room.font && self.room.height >= board.height;
         let roomy = is_large && board.rows.len() <= 5 && cards().next().is_none();
-        let beat = self.telling.beat.filter(|beat| roomy && self.is_at_rest() && beat.messages.len() <= 8);
+        let beat = self.frame_state.beat.filter(|beat| roomy && self.is_at_rest() && beat.messages.len() <= 8);
         let sent = beat
             .iter()
             .flat_map(|beat| &beat.messages)
@@ -92,10 +92,10 @@ impl Moment<'_> {
         [
             ("buttons that deliver", if self.content.inboxes.by_hand { cards().count() } else { 0 }),
             ("cards with a count", cards().filter(|card| card.messages.len() > 1).count()),
-            ("counts that name their kinds", cards().filter(|card| !card.face.kinds.is_empty()).count()),
+            ("counts that name their kinds", cards().filter(|card| !card.label.kinds.is_empty()).count()),
             ("stripes", self.content.overview.map_or(0, |overview| overview.segments.len())),
             ("open inboxes", board.tray.iter().count()),
-            ("second faces", board.second_faces.len()),
+            ("second faces", board.second_twins.len()),
             ("tallies", board.work.iter().map(|work| work.tallies.len()).sum()),
             ("seats", board.work.iter().flat_map(|work| &work.tallies).filter(|tally| !tally.seats.is_empty()).count()),
             ("walls", board.walls.len()),
@@ -120,7 +120,7 @@ pub fn visit(seed: u64, mut examine: impl FnMut(&Moment<'_>)) {
     for Case { protocol, model, .. } in cases([seed - seed / 4]) {
         let scenario = setup::with_protocol(&Scenario { seed, ..setup::opening() }, protocol);
         let scenario = setup::with_model(&setup::resized(&scenario, nodes), model);
-        play_visit(seed, random.clone(), with_liars(scenario, seed), false, &mut examine);
+        play_visit(seed, random.clone(), with_byzantine_nodes(scenario, seed), false, &mut examine);
     }
 }
 
@@ -150,9 +150,9 @@ fn play_visit(seed: u64, mut random: Random, scenario: Scenario, scripted: bool,
 }
 
 /// Adds Byzantine nodes to a third of the scenarios that allow them.
-fn with_liars(mut scenario: Scenario, seed: u64) -> Scenario {
+fn with_byzantine_nodes(mut scenario: Scenario, seed: u64) -> Scenario {
     let (mut random, nodes) = (Random::stream(seed, 2), u64::from(scenario.nodes));
-    if setup::liars::are_possible(&scenario) && random.below(3) == 0 {
+    if setup::byzantine::are_possible(&scenario) && random.below(3) == 0 {
         let values =
             [(LIARS, random.within(1, 2)), (FIRST_LIAR, random.below(nodes)), (SECOND_FACE, random.below(1 << nodes))];
         scenario.settings.extend(values.map(|(setting, value)| (setting.name, SettingValue::Integer(value))));
@@ -218,8 +218,8 @@ fn lay_out(
         named,
         ..Scene::paused(session, shown)
     };
-    let telling = FrameState::new(beat, (random.below(400) as f64 / 100.0).min(1.0), random.below(3) == 0);
-    let (traffic, perspective) = (Traffic::of(&scene, telling), Perspective::everything(world));
+    let frame_state = FrameState::new(beat, (random.below(400) as f64 / 100.0).min(1.0), random.below(3) == 0);
+    let (traffic, perspective) = (Traffic::of(&scene, frame_state), Perspective::everything(world));
     let (cluster, broken) = (Cluster::of(&perspective, shown), BrokenGuarantee::of(world));
     let opened = traffic.inboxes().waiting.first().and_then(|message| (random.below(6) == 0).then_some(message.to));
     let attention = Attention {
@@ -242,10 +242,10 @@ fn lay_out(
         let logs = Logs::of(&perspective, &cluster, columns, None);
         let overview = Logs::overview(&perspective, &cluster, &logs.columns, columns);
         let picture = Picture::of(&perspective, &cluster, past, columns);
-        let faces = TwinStates::of(world, &cluster, &logs);
+        let twins = TwinStates::of(world, &cluster, &logs);
         let mut content = Content::new(&cluster, &logs, &picture, world.scenario().protocol.problem, traffic.inboxes());
         (content.broken, content.opened, content.numbered) = (broken.as_ref(), opened, named);
-        (content.earlier_name, content.work, content.faces) = (earlier_name, work.as_ref(), faces.as_ref());
+        (content.earlier_name, content.work, content.twins) = (earlier_name, work.as_ref(), twins.as_ref());
         content.evidence = Some(&evidence);
         content.overview = Some(&overview);
         content.detail = detail;
@@ -254,7 +254,7 @@ fn lay_out(
         let fitting = Board::of(&content, room).sizes.columns;
         if fitting == columns {
             let layout = layout(&content, &traffic, room);
-            return examine(&Moment { visitor, world, room, content, telling, question: scene.question, layout });
+            return examine(&Moment { visitor, world, room, content, frame_state, question: scene.question, layout });
         }
         (columns, earlier_name) = (fitting, content.name_width());
     }

@@ -84,7 +84,7 @@ fn the_older_entry_of_figure_8_is_not_chosen_and_its_copies_are_not_counted() {
         let perspective = Perspective::everything(world);
         let logs = Logs::of(&perspective, &Cluster::of(&perspective, world.now()), 12, None);
         let older = logs.lists[0].cells.iter().flatten().find(|cell| cell.position == 2).unwrap();
-        assert_eq!(older.look, EntryStyle::Waiting);
+        assert_eq!(older.style, EntryStyle::Waiting);
         assert_eq!(Vec::from_iter(logs.holders.iter().map(|holders| holders.position)), [3]);
         moments += 1;
     }

@@ -35,7 +35,7 @@ fn on_stage(world: &World, columns: u64) -> Vec<(EntryId, Shown)> {
         let side = cluster.sides.iter().position(|side| side.nodes.contains(list.node)).unwrap();
         for (column, cell) in list.cells.iter().enumerate() {
             let Some(cell) = cell else { continue };
-            let shown = match cell.look {
+            let shown = match cell.style {
                 EntryStyle::Replaced => Shown::Doomed,
                 EntryStyle::Waiting => Shown::Losable,
                 EntryStyle::Unheard if column >= logs.lines[side].after => Shown::Final,

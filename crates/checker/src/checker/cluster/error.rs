@@ -53,7 +53,7 @@ pub enum ReplayError {
     /// The simulator does not execute a step of the trace.
     #[error("the run does not take the step")]
     StepNotTaken,
-    /// The run ended with `EndReason::Refused`, which gives this reason as text.
+    /// The run ended with `EndReason::Rejected`, which gives this reason as text.
     #[error("{reason}")]
     RejectedBySimulator { reason: String },
     /// A step of the trace is not enabled without the `learners` reduction.

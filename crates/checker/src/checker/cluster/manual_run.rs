@@ -160,7 +160,7 @@ pub(crate) fn world_until(run: &Scenario, end_us: u64) -> Result<World, ReplayEr
     let mut world = World::new(Arc::new(run.clone()), Arc::default(), Options::default())?;
     while world.next_at().is_some_and(|at| at < end_us) && world.step() {}
     match world.ended() {
-        Some(simulation::EndReason::Refused(reason)) if world.failure().is_none() => {
+        Some(simulation::EndReason::Rejected(reason)) if world.failure().is_none() => {
             Err(ReplayError::RejectedBySimulator { reason: reason.clone() })
         }
         _ => Ok(world),

@@ -78,7 +78,7 @@ impl Walks {
     /// Prepares walks of the protocol of `scenario`, with its variant and settings.
     pub fn new(scenario: &Scenario, plan: Plan) -> Result<Walks, InputError> {
         let progress = Progress { ended: plan.walks == 0, ..Progress::default() };
-        let config = WalkConfig::new(scenario, plan).map_err(|error| InputError::Refused(error.to_string()))?;
+        let config = WalkConfig::new(scenario, plan).map_err(|error| InputError::Rejected(error.to_string()))?;
         Ok(Walks { config, progress, phase: Phase::Idle })
     }
 

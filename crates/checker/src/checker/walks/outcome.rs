@@ -36,7 +36,7 @@ pub struct Outcome {
     /// The seed that reproduces the series.
     pub seed: u64,
     /// The maximum number of steps per walk.
-    pub most_steps: u32,
+    pub max_steps: u32,
     /// The cluster sizes, in ascending order.
     pub sizes: Vec<u8>,
     /// Whether nodes were allowed to crash and restart.
@@ -70,7 +70,8 @@ struct WalksReport<'a> {
 struct SeriesReport<'a> {
     count: u64,
     steps: u64,
-    most_steps: u32,
+    #[serde(rename = "most_steps")]
+    max_steps: u32,
     seed: u64,
     nodes: &'a [u8],
     restarts: bool,
@@ -85,7 +86,7 @@ impl Outcome {
         Outcome {
             scenario: config.scenario.clone(),
             seed: config.plan.seed,
-            most_steps: config.plan.steps,
+            max_steps: config.plan.steps,
             sizes: config.sizes.clone(),
             restarts: config.restarts(),
             judged: properties.chain(config.plan.rules().iter().map(|rule| rule.name())).collect(),
@@ -109,7 +110,7 @@ impl Outcome {
         let max_nodes = self.sizes[self.sizes.len() - 1];
         let range_start = if min_nodes < max_nodes { format!("{min_nodes} to ") } else { String::new() };
         let walks = pluralize(self.progress.walks, "random walk");
-        let steps = pluralize(self.most_steps.into(), "step");
+        let steps = pluralize(self.max_steps.into(), "step");
         format!("{walks} of up to {steps} on {range_start}{}", pluralize(max_nodes.into(), "node"))
     }
 
@@ -176,7 +177,7 @@ impl Outcome {
             walks: SeriesReport {
                 count: walks,
                 steps,
-                most_steps: self.most_steps,
+                max_steps: self.max_steps,
                 seed: self.seed,
                 nodes: &self.sizes,
                 restarts: self.restarts,

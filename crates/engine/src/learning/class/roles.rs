@@ -46,7 +46,7 @@ impl Table {
             }
             _ => format!("“{text}” could be {}; give the number of the column", self.labels(&found, "or")),
         };
-        Err(InputError::Refused(message))
+        Err(InputError::Rejected(message))
     }
 
     /// Returns the columns that the lower-case `query` can mean. A number takes precedence over a whole heading, and a

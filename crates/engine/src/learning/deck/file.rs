@@ -3,7 +3,7 @@
 
 use super::narration::Narration;
 use super::plain::PlainSlide;
-use super::{MOST_SLIDES, Run, SLIDES_FIELD};
+use super::{MAX_SLIDES, Run, SLIDES_FIELD};
 use crate::learning::error::DocumentError;
 use crate::learning::{MAX_COLLECTION_TITLE_CHARS, open_versioned, parse_json, read_array, read_text};
 use consensus_simulation::scenario::fields::{FieldError, Object};
@@ -56,10 +56,8 @@ impl Deck {
 
     pub(crate) fn read(collection: &Object<'_>) -> Result<Option<Deck>, DocumentError> {
         let Some(listed) = collection.get(SLIDES_FIELD) else { return Ok(None) };
-        if let Some(count) = listed.as_array().map(Vec::len).filter(|count| *count > MOST_SLIDES) {
-            return Err(collection
-                .invalid(SLIDES_FIELD, format_args!("at most {MOST_SLIDES} scenarios"), count)
-                .into());
+        if let Some(count) = listed.as_array().map(Vec::len).filter(|count| *count > MAX_SLIDES) {
+            return Err(collection.invalid(SLIDES_FIELD, format_args!("at most {MAX_SLIDES} scenarios"), count).into());
         }
         let title = read_text(collection, "title", MAX_COLLECTION_TITLE_CHARS)?;
         Ok(Some(Deck { title, entries: read_array(collection, SLIDES_FIELD, "an array of scenarios", read_entry)? }))

@@ -86,7 +86,7 @@ pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: 
     // Add each sign that was drawn to the legend.
     let protocol = world.scenario().protocol;
     let to_crashed = traffic.moving.iter().any(|message| !world.up().contains(message.to));
-    for sign in flow.marks.iter().map(|mark| &mark.sign).chain(cards().filter_map(|card| card.face.sign.as_ref())) {
+    for sign in flow.marks.iter().map(|mark| &mark.sign).chain(cards().filter_map(|card| card.label.sign.as_ref())) {
         if sign.glyph == Glyph::Command && sign.name.is_none() {
             sheet.explain(no_op_sample(), words::NO_OP);
         }
@@ -194,13 +194,13 @@ fn draw_card(drawing: &mut Drawing, card: &Card, font: f64) {
     let border = if card.late { Stroke::dashed(Ink::Alarm, 1.4) } else { Stroke::solid(Ink::Text, 1.4) };
     draw_box(drawing, card.area, Style::outlined(border));
     let [sign_area, title, kinds, sender] = card.parts;
-    if let Some(sign) = &card.face.sign {
+    if let Some(sign) = &card.label.sign {
         draw_sign(drawing, sign, sign_area, font);
     }
-    let title_font = if card.face.sign.is_none() { bold(font) } else { regular(font) };
-    pixels::centred(drawing, nearest(title.middle()), &card.face.title, title_font, Ink::Text);
-    pixels::centred(drawing, nearest(kinds.middle()), &card.face.kinds, regular(font), Ink::Text);
-    pixels::centred(drawing, nearest(sender.middle()), &card.face.sender, regular(font), Ink::Soft);
+    let title_font = if card.label.sign.is_none() { bold(font) } else { regular(font) };
+    pixels::centred(drawing, nearest(title.middle()), &card.label.title, title_font, Ink::Text);
+    pixels::centred(drawing, nearest(kinds.middle()), &card.label.kinds, regular(font), Ink::Text);
+    pixels::centred(drawing, nearest(sender.middle()), &card.label.sender, regular(font), Ink::Soft);
 }
 
 fn regular(size: f64) -> Font {

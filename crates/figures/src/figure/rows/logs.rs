@@ -63,7 +63,7 @@ pub fn add_stripes(table: &mut Table, overview: &Overview, indexes: Range<u64>, 
 /// Returns the table cell for a log entry, which is empty if the node has no entry at that index.
 fn entry_symbol(cell: Option<&logs::Cell>, cluster: &Cluster, key: EntryKey) -> Symbol {
     let Some(cell) = cell else { return Symbol::Empty };
-    let mut description = key.meaning(cell.look).to_owned();
+    let mut description = key.meaning(cell.style).to_owned();
     let mut corner = String::new();
     // Print the epoch in every cell, because a reader cannot inspect an entry on paper.
     if !cluster.epoch_word.is_empty() && cell.epoch > 0 {
@@ -77,7 +77,7 @@ fn entry_symbol(cell: Option<&logs::Cell>, cluster: &Cluster, key: EntryKey) -> 
         description,
         corner,
         frame: cell.differs.then_some(Ink::Alarm),
-        ..Cell::new(if cell.text.is_empty() { words::NO_OP } else { &cell.text }, cell.colour, cell.look)
+        ..Cell::new(if cell.text.is_empty() { words::NO_OP } else { &cell.text }, cell.colour, cell.style)
     })
 }
 
@@ -85,7 +85,7 @@ fn entry_symbol(cell: Option<&logs::Cell>, cluster: &Cluster, key: EntryKey) -> 
 fn add_legend(sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, key: EntryKey) {
     let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
     let styles = [EntryStyle::Confirmed, EntryStyle::Unheard, EntryStyle::Waiting, EntryStyle::Replaced];
-    for style in styles.into_iter().filter(|style| cells().any(|cell| cell.look == *style)) {
+    for style in styles.into_iter().filter(|style| cells().any(|cell| cell.style == *style)) {
         sheet.explain(Symbol::Cell(Cell::sample(style)), key.meaning(style));
     }
     let sample = Cell::sample(EntryStyle::Confirmed);

@@ -34,12 +34,12 @@ use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_stage::words as stage;
 use consensus_views::english;
 use consensus_views::perspective::{KnownWorlds, Perspective};
-use consensus_views::protocols::faces::{TwinStates, side_note};
 use consensus_views::protocols::logs::overview::Overview;
 use consensus_views::protocols::logs::{Cell, EntryStyle, Logs};
 use consensus_views::protocols::past::Past;
 use consensus_views::protocols::paxos::attempts::COLUMNS_PER_BALLOT;
 use consensus_views::protocols::picture::Picture;
+use consensus_views::protocols::twins::{TwinStates, side_note};
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::protocols::{ben_or, paxos};
 use consensus_views::state::cluster::{Cluster, Node, Status};
@@ -132,7 +132,7 @@ impl Run<'_> {
         // is not disputed.
         let committed = &all.columns[..all.lines.iter().map(|line| line.after).max().unwrap_or(0)];
         let may_be_hidden =
-            |cell: &Cell| committed.contains(&cell.position) && cell.look >= EntryStyle::Unheard && !cell.differs;
+            |cell: &Cell| committed.contains(&cell.position) && cell.style >= EntryStyle::Unheard && !cell.differs;
         let mut cells = all.lists.iter().flat_map(|list| list.cells.iter().flatten());
         self.picture(columns) == Picture::Lists
             && cells.all(|cell| kept.contains(&cell.position) || may_be_hidden(cell))
@@ -155,7 +155,7 @@ struct Rows {
     cluster: Cluster,
     logs: Logs,
     picture: Picture,
-    faces: Option<TwinStates>,
+    twins: Option<TwinStates>,
     table: Table,
     /// Each node's pending items, such as queued messages, and what it waits for.
     work: Option<OpenWork>,
@@ -166,15 +166,15 @@ struct Rows {
 impl Rows {
     /// Returns the nodes in the order of the table, in which the second twins come last.
     fn nodes(&self) -> Vec<&Node> {
-        let second_twins = self.faces.iter().flat_map(|faces| &faces.second);
+        let second_twins = self.twins.iter().flat_map(|twins| &twins.second);
         self.cluster.nodes.iter().chain(second_twins.map(|twin| &twin.node)).collect()
     }
 
     /// Returns the [`twin_label`] for this row of the table, or `None` if no node is Byzantine.
     fn twin_label(&self, index: usize) -> Option<String> {
-        let faces = self.faces.as_ref()?;
+        let twins = self.twins.as_ref()?;
         let is_second_twin = index >= self.cluster.nodes.len();
-        Some(twin_label(faces, self.nodes()[index].id, usize::from(is_second_twin)))
+        Some(twin_label(twins, self.nodes()[index].id, usize::from(is_second_twin)))
     }
 
     /// Returns the protocol's word for an epoch, such as "term". It is empty unless the rows show logs, because the
@@ -212,8 +212,8 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
     let logs = run.logs(columns);
     let is_disputed = sheet.broken.as_ref().is_some_and(|broken| broken.disagreement.is_some());
     let picture = run.picture(columns);
-    let faces = TwinStates::of(world, cluster, &logs);
-    let second_twins = faces.as_ref().map_or(&[][..], |faces| &faces.second);
+    let twins = TwinStates::of(world, cluster, &logs);
+    let second_twins = twins.as_ref().map_or(&[][..], |twins| &twins.second);
     // In the table, the second twins follow the nodes.
     let mut table = Table::new(cluster.nodes.len() + second_twins.len());
     table.is_tight = is_tight;
@@ -249,7 +249,7 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
     }
     let evidence = Evidence::of(world, cluster, now_us.max(world.now()));
     let problem = run.session.scenario().protocol.problem;
-    (sheet, Rows { problem, cluster: cluster.clone(), logs, picture, faces, table, work, evidence })
+    (sheet, Rows { problem, cluster: cluster.clone(), logs, picture, twins, table, work, evidence })
 }
 
 fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
@@ -260,13 +260,13 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
     let (mut sheet, mut rows) = read(run, columns, is_tight);
 
     // Lay out the nodes and messages as on the stage.
-    let Rows { cluster, logs, picture, faces, table, evidence, .. } = &rows;
+    let Rows { cluster, logs, picture, twins, table, evidence, .. } = &rows;
     let flights = if viewer.is_none() { flights::groups(world) } else { Vec::new() };
     let scene = Scene::paused(session, now_us.max(world.now()));
     let draws_flights = !flights.is_empty() && gutter != Gutter::None;
     let traffic = if draws_flights { Traffic::of(&scene, FrameState::default()) } else { Traffic::default() };
     let mut content = Content::new(cluster, logs, picture, protocol.problem, traffic.inboxes());
-    content.faces = faces.as_ref();
+    content.twins = twins.as_ref();
     content.evidence = if gutter == Gutter::None { None } else { Some(evidence) };
     let row_height = if table.links.is_empty() { ROW_HEIGHT } else { LINKED_ROW_HEIGHT };
     let Layout { board, flow, .. } = lay_out(&content, &traffic, row_height, gutter);
@@ -308,9 +308,9 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
 
 /// Adds the quorum note of each side of the network to the description for screen readers.
 fn describe_sides(sheet: &mut Sheet, rows: &Rows, problem: Problem) {
-    let Rows { cluster, faces, .. } = rows;
+    let Rows { cluster, twins, .. } = rows;
     for side in &cluster.sides {
-        if let Some((title, text)) = side_note(cluster, faces.as_ref(), side, problem).map(|note| note.label(cluster)) {
+        if let Some((title, text)) = side_note(cluster, twins.as_ref(), side, problem).map(|note| note.label(cluster)) {
             let nodes = consensus_views::english::nodes(side.nodes);
             let colon = if cluster.divided() { ":" } else { "" };
             sheet.description += &format!("{nodes}: {title}{colon} {text}. ");
@@ -340,20 +340,20 @@ fn draw_nodes(
     let Rows { cluster, table, evidence, .. } = content;
     let nodes = content.nodes();
     let epoch_word = content.epoch_word();
-    let second_twins = content.faces.as_ref().map_or(&[][..], |faces| &faces.second);
+    let second_twins = content.twins.as_ref().map_or(&[][..], |twins| &twins.second);
     let is_large_cluster = board.sizes.many;
     let radius = radius(board);
-    let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
+    let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_twins).collect();
     rows.compact_sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
-        let twin = second_twins.iter().position(|twin| row.face > 0 && twin.node.id == row.node);
+        let twin = second_twins.iter().position(|twin| row.twin > 0 && twin.node.id == row.node);
         let index = twin.map_or(row.node.index(), |twin| cluster.nodes.len() + twin);
         let node = nodes[index];
         // A proposer is no leader, and keeps the shape that it had in its first phase.
         let is_proposer = node.status == Status::Leads && matches!(content.picture, Picture::Attempts(_));
         let node = &Node { status: if is_proposer { Status::Asks } else { node.status }, ..node.clone() };
         let (x, y) = (row.disc.middle().x as i32 - crop, row.disc.middle().y as i32);
-        if row.face > 0 {
+        if row.twin > 0 {
             // Connect the second twin to the first.
             pixels::line(
                 &mut sheet.drawing,
@@ -372,13 +372,13 @@ fn draw_nodes(
         }
 
         let symbols = table.describe(index, describe_symbol);
-        let name = if row.face == 0 { evidence.describe(node, |_| true) } else { stage::node(node, epoch_word) };
+        let name = if row.twin == 0 { evidence.describe(node, |_| true) } else { stage::node(node, epoch_word) };
         let name = name + &content.twin_label(index).map(|label| format!(", {label}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
         sheet.description += ". ";
         // Name the node's cut links, but only once for both twins.
         let unreached: NodeSet = cluster.cuts.iter().filter(|(from, _)| *from == node.id).map(|(_, to)| *to).collect();
-        if row.face == 0 && !unreached.is_empty() {
+        if row.twin == 0 && !unreached.is_empty() {
             sheet.notes.push(format!("{} cannot send to {}.", node.id, english::nodes(unreached)));
         }
     }
@@ -400,13 +400,13 @@ fn lay_out(content: &Content<'_>, traffic: &Traffic, row_height: f64, wanted: Gu
     // Measure the stage at its minimum height, and then add the height that each row lacks.
     let room = |height: f64| Room::new(width, height, font);
     let smallest = Board::of(content, room(0.0));
-    let rows = (smallest.rows.len() + smallest.second_faces.len()) as f64;
+    let rows = (smallest.rows.len() + smallest.second_twins.len()) as f64;
     layout::layout(content, traffic, room(smallest.height + (row_height - smallest.sizes.row) * rows))
 }
 
 /// Says which twin of a Byzantine node a row shows, or which twin an honest node receives messages from.
-fn twin_label(faces: &TwinStates, node: NodeId, face: usize) -> String {
-    faces.second_of(node).map_or_else(|| stage::hears(faces.heard_by(node), false), |_| stage::face(face))
+fn twin_label(twins: &TwinStates, node: NodeId, twin: usize) -> String {
+    twins.second_of(node).map_or_else(|| stage::hears(twins.heard_by(node), false), |_| stage::twin(twin))
 }
 
 /// Returns the colour of the name on a node.

@@ -79,14 +79,14 @@ fn add_to_legend(sheet: &mut Sheet, acceptance: &Symbol) {
     match acceptance {
         Symbol::No => sheet.explain(Symbol::No, paxos::words::TOO_LATE),
         Symbol::Cell(cell) => {
-            let meaning = match cell.look {
+            let meaning = match cell.style {
                 EntryStyle::Confirmed => words::DECIDED,
                 EntryStyle::Unheard => words::ACCEPTED_AND_CHOSEN,
                 EntryStyle::Waiting | EntryStyle::Replaced => words::ACCEPTED,
             };
-            sheet.explain(Symbol::Cell(Cell::sample(cell.look)), meaning);
+            sheet.explain(Symbol::Cell(Cell::sample(cell.style)), meaning);
             if cell.frame.is_some() {
-                sheet.explain(Symbol::Cell(Cell { frame: cell.frame, ..Cell::sample(cell.look) }), words::CHOSEN);
+                sheet.explain(Symbol::Cell(Cell { frame: cell.frame, ..Cell::sample(cell.style) }), words::CHOSEN);
             }
         }
         _ => {}
@@ -116,7 +116,7 @@ fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
         }
         // The node has not accepted. Show that it learned the decision anyway, that it has promised a higher ballot, or
         // that it missed the Accept.
-        None if is_last_with_decision(node, attempt, attempts) => Symbol::Words(paxos::words::TOLD.to_owned()),
+        None if is_last_with_decision(node, attempt, attempts) => Symbol::Words(paxos::words::LEARNED.to_owned()),
         None if acceptor.too_late && (acceptor.promised || !attempts.detailed) => Symbol::No,
         None if has_missed_accept(node, attempt, attempts) => Symbol::Words(paxos::words::MISSED.to_owned()),
         None => Symbol::Empty,
@@ -215,7 +215,7 @@ pub fn add_pending_work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
         Symbol::Cell(Cell {
             corner: chip.detail.clone(),
             description: chip.detail.clone(),
-            ..Cell::new(&chip.name, chip.colour, chip.look)
+            ..Cell::new(&chip.name, chip.colour, chip.style)
         })
     };
     let max_chips = work.nodes.iter().map(|work| work.chips.len()).max().unwrap_or(0);
@@ -249,8 +249,8 @@ pub fn add_pending_work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
 /// Returns what the nodes wait for, with one sentence for all that wait for the same thing.
 fn describe_waiting(work: &OpenWork) -> Option<String> {
     let mut waiting: IndexMap<&str, Vec<String>> = IndexMap::new();
-    let nodes = (0..).map(NodeId).zip(&work.nodes).take(work.nodes.len() - work.second_faces.len());
-    let second_twins = work.second_faces.iter().map(|(node, work)| (format!("{node} ({})", stage::face(1)), work));
+    let nodes = (0..).map(NodeId).zip(&work.nodes).take(work.nodes.len() - work.second_twins.len());
+    let second_twins = work.second_twins.iter().map(|(node, work)| (format!("{node} ({})", stage::twin(1)), work));
     for (name, work) in nodes.map(|(node, work)| (node.to_string(), work)).chain(second_twins) {
         if let Some(note) = work.notes.first() {
             waiting.entry(note).or_default().push(name);

@@ -243,7 +243,7 @@ impl Arrow {
         let trace = source.world.trace();
         let traced = &message.traced;
         let mut parts = payload::key_fields(source.world, message.kind, record.from, &traced.contents, &traced.fields);
-        parts.extend(message.twin.map(|twin| consensus_stage::words::face(twin as usize)));
+        parts.extend(message.twin.map(|twin| consensus_stage::words::twin(twin as usize)));
         let is_copy = message.is_duplicate();
         if is_copy {
             parts.push(words::DUPLICATE.to_owned());

@@ -64,7 +64,7 @@ impl EpisodeFinder<'_> {
     /// Returns the commands on which nodes disagree, or else the commands delivered in the violating event.
     fn offending_commands(&self, broken: &BrokenGuarantee) -> Vec<Command> {
         if let Some(fork) = &broken.disagreement {
-            let conflicting = fork.sides.iter().filter_map(|(node, _)| delivery(self.present, *node, fork.place));
+            let conflicting = fork.sides.iter().filter_map(|(node, _)| delivery(self.present, *node, fork.index));
             return conflicting.map(|delivered| delivered.command).collect();
         }
 

@@ -9,7 +9,7 @@ use crate::drawing::{Drawing, Form, Stroke, Style};
 use crate::spacetime::content::{Message, Weight};
 use crate::spacetime::markers::{self, HEAD, Marker};
 use consensus_engine::simulation::MessageStatus;
-use consensus_narration::beats::faces::Twin;
+use consensus_narration::beats::twins::Twin;
 use consensus_views::geometry::{Point, Rect, point};
 
 /// The width in pixels of a stub: a short arrow that shows only the departure or only the arrival of a message.
@@ -169,8 +169,8 @@ impl LayoutBuilder<'_> {
         let faint = message.weight <= Weight::Faint;
         let mut symbols = Drawing::default();
         if message.twin == Some(Twin::Second) {
-            Marker::SecondFace.draw(&mut symbols, start.towards(end, TWIN_MARKER_FRACTION));
-            self.layout.markers.insert(Marker::SecondFace);
+            Marker::SecondTwin.draw(&mut symbols, start.towards(end, TWIN_MARKER_FRACTION));
+            self.layout.markers.insert(Marker::SecondTwin);
         }
         if marker == Marker::Earlier && self.frame.shows(from.x) {
             markers::tail(&mut symbols, from, ink);

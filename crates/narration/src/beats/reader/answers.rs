@@ -61,7 +61,7 @@ impl Reader {
             notes.push(Note::Support(Support { node: asker, from: round.received, need: tally.need }));
         }
         // Find the pseudocode rule that says what else a grant reports, or why the request is rejected.
-        let usage = if granted { RuleUsage::Addition } else { RuleUsage::Refusal };
+        let usage = if granted { RuleUsage::Addition } else { RuleUsage::Rejection };
         let reason = reasons::first(self.world(), handler_call, usage);
         let claim = BeatClaim::Answered {
             kind: round.kind,

@@ -5,8 +5,8 @@
 use super::Reader;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::BeatClaim;
-use crate::beats::faces::Twin;
 use crate::beats::item::{Item, Note, Thread};
+use crate::beats::twins::Twin;
 use consensus_engine::protocol::{Command, LogEntry, NodeId};
 use consensus_views::state::run;
 use indexmap::IndexMap;
@@ -25,28 +25,28 @@ impl Reader {
     /// items start at `first_new_item`.
     pub(super) fn read_first_equivocation(&mut self, event: u32, first_new_item: usize) {
         let mut messages = self.items[first_new_item..].iter().flat_map(|item| &item.messages);
-        let Some(&BeatMessage { from: sender, .. }) = messages.find(|message| message.face.is_some()) else { return };
+        let Some(&BeatMessage { from: sender, .. }) = messages.find(|message| message.twin.is_some()) else { return };
         if !self.equivocations.has_begun {
             self.equivocations.has_begun = true;
-            let liars = self.world().byzantine_config();
-            let claim = BeatClaim::Lies { nodes: liars.nodes, audiences: liars.audiences };
+            let byzantine = self.world().byzantine_config();
+            let claim = BeatClaim::Equivocates { nodes: byzantine.nodes, audiences: byzantine.audiences };
             self.items.insert(first_new_item, Item::new(event, sender, claim));
         }
     }
 
     /// Records the last command in a twin's message, and returns what the other twin sent for the same log index.
     pub(super) fn compare_twins(&mut self, message: &BeatMessage, thread: Thread) -> Option<Note> {
-        let face = message.face?;
+        let twin = message.twin?;
         let &(position, sent_command) = message.contents.commands.last()?;
-        let key = |face| (message.from, face, message.contents.epoch, position);
-        self.equivocations.sent.entry(key(face)).or_insert((sent_command, thread));
-        let &(command, thread) = self.equivocations.sent.get(&key(face.other()))?;
-        Some(Note::OtherTwin { face: face.other(), position, command, differs: command != sent_command, thread })
+        let key = |twin| (message.from, twin, message.contents.epoch, position);
+        self.equivocations.sent.entry(key(twin)).or_insert((sent_command, thread));
+        let &(command, thread) = self.equivocations.sent.get(&key(twin.other()))?;
+        Some(Note::OtherTwin { twin: twin.other(), position, command, differs: command != sent_command, thread })
     }
 
     /// Returns the entry at `position` in the log of the node or twin that sent `message`.
     pub(super) fn entry_of_sender(&self, message: &BeatMessage, position: u64) -> Option<LogEntry> {
-        match message.face {
+        match message.twin {
             Some(Twin::Second) => self.world().cluster().second_log_entry(message.from, position),
             _ => self.world().cluster().log_entry(message.from, position),
         }

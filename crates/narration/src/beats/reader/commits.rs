@@ -46,7 +46,7 @@ impl Reader {
         }
         // A follower commits on its leader's word. If that leader is Byzantine, show the message.
         let is_from_byzantine_leader =
-            |message: &BeatMessage| message.face.is_some() && !handler_call.was_leader() && !self.votes_all_to_all();
+            |message: &BeatMessage| message.twin.is_some() && !handler_call.was_leader() && !self.votes_all_to_all();
         let messages = Vec::from_iter(BeatMessage::about(handler_call).filter(is_from_byzantine_leader));
         let item = Item::new(traced.number, node, BeatClaim::Committed { node, commands, stored: quorum_has_stored });
         self.items.push(Item { thread, position: Some(last.position), messages, notes, ..item });

@@ -17,9 +17,9 @@ use super::retransmissions::RETRANSMISSION_LOOKBACK;
 use super::rounds::RoundKey;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Silence, Vote};
-use crate::beats::faces::Twin;
 use crate::beats::item::{Item, Note, Thread, ThreadKind};
 use crate::beats::reasons;
+use crate::beats::twins::Twin;
 use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem, Wait};
 use consensus_engine::trace::TraceEvent;
 use consensus_views::protocols::narration::{MessageRole, RuleUsage};
@@ -147,7 +147,7 @@ impl Reader {
         let has_round_per_command = self.has_round_per_command(message.from);
         let last_command = message.commands().next_back();
         let command = match part {
-            MessageRole::Command if has_round_per_command => last_command.map(|command| (command, message.face)),
+            MessageRole::Command if has_round_per_command => last_command.map(|command| (command, message.twin)),
             MessageRole::Echo if has_round_per_command => last_command.map(|command| (command, None)),
             _ => None,
         };
@@ -216,7 +216,7 @@ impl Reader {
         let times_out = starts_thread && thread.kind == ThreadKind::Attempt && handler_call.times_out();
         if times_out {
             let silence =
-                if first.face == Some(Twin::Second) { Silence::SecondFace } else { self.timeout_cause(handler_call) };
+                if first.twin == Some(Twin::Second) { Silence::SecondTwin } else { self.timeout_cause(handler_call) };
             let claim = BeatClaim::TimedOut { node, event: handler_call.number, silence };
             let notes = Vec::from_iter(super::notes::timeout_growth(handler_call));
             self.items.push(Item { thread: Some(thread), starts_thread, notes, ..Item::new(event, node, claim) });

@@ -205,7 +205,7 @@ impl Reader {
             Some(Violation { event: broken.event, nodes_disagree: broken.disagreement.is_some() });
         if broken.event == number {
             let item = Item::new(number, node, BeatClaim::Violated { property: broken.name, why: broken.why });
-            self.items.push(Item { position: broken.disagreement.map(|fork| fork.place), ..item });
+            self.items.push(Item { position: broken.disagreement.map(|fork| fork.index), ..item });
         }
     }
 }

@@ -67,7 +67,7 @@ impl Reader {
         let Contents { epoch, commands, .. } = &message.contents;
         let is_original = |round: &Round| {
             (round.from, round.kind, round.epoch) == (message.from, message.kind, *epoch)
-                && round.face.is_none_or(|face| message.face == Some(face))
+                && round.twin.is_none_or(|twin| message.twin == Some(twin))
                 && round.commands.last().is_some_and(|last| commands.contains(last))
         };
         let first_recent = self.rounds.len().saturating_sub(RETRANSMISSION_LOOKBACK);

@@ -11,9 +11,9 @@ use super::Reader;
 use super::results::Election;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Tally;
-use crate::beats::faces::Twin;
 use crate::beats::item::{Thread, ThreadKind};
 use crate::beats::phrases;
+use crate::beats::twins::Twin;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Wait};
 use consensus_engine::simulation::World;
 use consensus_engine::trace::{TraceEvent, TraceMessage};
@@ -65,7 +65,7 @@ pub struct Round {
     pub from: NodeId,
     pub senders: NodeSet,
     /// Which of its two copies sent the first message, if the sender is Byzantine.
-    pub face: Option<Twin>,
+    pub twin: Option<Twin>,
     pub receivers: NodeSet,
     /// The sender and the receiver of each of its messages.
     pub links: IndexSet<(NodeId, NodeId)>,
@@ -111,13 +111,13 @@ impl Reader {
         if let Some(round) = self.causing_round(traced).filter(|round| self.is_election(*round)) {
             self.index.by_node.insert(traced.event.node, round);
         }
-        let lying = self.world().byzantine_nodes();
+        let byzantine = self.world().byzantine_nodes();
         let votes_all_to_all = self.votes_all_to_all();
         // The two copies of a Byzantine node share a timer, but can be in different epochs. With all-to-all voting
         // (echoes), each command has its own round.
         let is_same_batch = |a: &&TraceMessage, b: &&TraceMessage| {
             (a.record.kind, a.handler) == (b.record.kind, b.handler)
-                && (a.contents.epoch == b.contents.epoch || !lying.contains(a.record.from))
+                && (a.contents.epoch == b.contents.epoch || !byzantine.contains(a.record.from))
                 && (a.contents.commands == b.contents.commands || !votes_all_to_all)
         };
 
@@ -240,7 +240,7 @@ impl Reader {
             kind: *kind,
             from: *from,
             senders: NodeSet::default(),
-            face: sent[0].face,
+            twin: sent[0].twin,
             receivers: NodeSet::default(),
             epoch: contents.epoch,
             commands: contents.commands.clone(),
@@ -294,7 +294,7 @@ fn replication_tally(world: &World, sent: &[BeatMessage], own_vote: NodeSet) -> 
         last_index(&sent[0]).filter(|position| sent.iter().all(|message| last_index(message) == Some(*position)))?;
 
     // The engine does not report what a Byzantine node waits for. Each of its copies needs the usual quorum.
-    if sent[0].face.is_some() && sent.iter().all(|other| other.face == sent[0].face) {
+    if sent[0].twin.is_some() && sent.iter().all(|other| other.twin == sent[0].twin) {
         return (!is_broken_variant(world.scenario())).then(|| Tally { have: own_vote, need: world.quorum() });
     }
 

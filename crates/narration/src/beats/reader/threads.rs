@@ -44,7 +44,7 @@ impl Reader {
         first: &BeatMessage,
     ) -> Option<(Thread, Option<usize>)> {
         Some(match self.origin(handler_call, part, first)? {
-            Origin::Starts(kind) => (Thread { kind, number: event, node: first.from, face: first.face }, None),
+            Origin::Starts(kind) => (Thread { kind, number: event, node: first.from, twin: first.twin }, None),
             Origin::Follows(round) => (self.rounds[round].thread, Some(round)),
             Origin::Joins { thread, parent } => (thread, parent),
         })
@@ -59,7 +59,7 @@ impl Reader {
             MessageRole::Round => {
                 // All nodes share this thread, so its `node` is only a placeholder.
                 let number = first.contents.epoch as u32;
-                let thread = Thread { kind: ThreadKind::Round, number, node: NodeId(0), face: first.face };
+                let thread = Thread { kind: ThreadKind::Round, number, node: NodeId(0), twin: first.twin };
                 Some(Origin::Joins { thread, parent: self.last_round(node) })
             }
             MessageRole::Echo => Some(Origin::Joins { thread: self.proposal_thread(first)?, parent: cause }),
@@ -117,7 +117,7 @@ impl Reader {
         let is_client_request = handler_call.event.kind == EventKind::Ask;
         if self.replicates_log() && self.is_built_in() && self.is_manually_scheduled() && !is_client_request {
             let number = message.contents.epoch as u32;
-            let thread = Thread { kind: ThreadKind::Repair, number, node: message.from, face: message.face };
+            let thread = Thread { kind: ThreadKind::Repair, number, node: message.from, twin: message.twin };
             return Origin::Joins { thread, parent: cause };
         }
 

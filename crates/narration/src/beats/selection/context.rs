@@ -6,8 +6,8 @@
 
 use crate::beats::beat::Beat;
 use crate::beats::epochs::EpochHistory;
-use crate::beats::faces::Twin;
 use crate::beats::item::{Item, Thread, ThreadKind};
+use crate::beats::twins::Twin;
 use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
 

@@ -59,7 +59,7 @@ impl<'a> SegmentFacts<'a> {
             ThreadKind::Attempt if self.winners.contains(&thread) => Category::SuccessfulAttempt,
             ThreadKind::Attempt => Category::FailedAttempt,
             ThreadKind::Command => {
-                Category::Command((self.context.problem == Problem::Replication).then_some((thread.node, thread.face)))
+                Category::Command((self.context.problem == Problem::Replication).then_some((thread.node, thread.twin)))
             }
             ThreadKind::Repair => Category::Repair,
             ThreadKind::Round => Category::Round,

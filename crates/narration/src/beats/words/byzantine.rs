@@ -2,9 +2,9 @@
 //! Each twin is heard by a different set of honest nodes, its *audience*.
 
 use super::Narrator;
-use crate::beats::faces::Twin;
 use crate::beats::item::Note;
 use crate::beats::template::{Placeholders, nodes};
+use crate::beats::twins::Twin;
 use consensus_engine::protocol::{NodeId, NodeSet};
 
 /// Returns the title and the text for the moment at which nodes become Byzantine.
@@ -28,20 +28,20 @@ pub(super) fn introduction(byzantine: NodeSet, audiences: [NodeSet; 2]) -> (Stri
 pub(super) fn single_twin_senders(
     messages: impl Iterator<Item = (NodeId, Option<Twin>)> + Clone,
 ) -> Vec<(NodeId, Twin)> {
-    let is_only_twin = |(node, face): &(NodeId, Twin)| {
-        messages.clone().all(|(from, sender_face)| from != *node || sender_face == Some(*face))
+    let is_only_twin = |(node, twin): &(NodeId, Twin)| {
+        messages.clone().all(|(from, sender_twin)| from != *node || sender_twin == Some(*twin))
     };
-    messages.clone().filter_map(|(node, face)| Some((node, face?))).filter(is_only_twin).collect()
+    messages.clone().filter_map(|(node, twin)| Some((node, twin?))).filter(is_only_twin).collect()
 }
 
 impl Narrator<'_> {
     /// Describes what the sender's other twin sent for the same log index. Returns an empty string if it sent nothing.
     pub(super) fn other_twin(&self) -> String {
         let sentence = |note: &Note| {
-            let Note::OtherTwin { face, position, command, differs, .. } = note else { return None };
+            let Note::OtherTwin { twin, position, command, differs, .. } = note else { return None };
             let what = if *differs { format!("{} instead", self.commands(&[*command])) } else { "the same".to_owned() };
             let word = self.protocol.position_word;
-            Some(format!("For {word} {position}, its {} copy has sent {what}.", face.ordinal()))
+            Some(format!("For {word} {position}, its {} copy has sent {what}.", twin.ordinal()))
         };
         self.notes.iter().find_map(sentence).unwrap_or_default()
     }

@@ -41,7 +41,7 @@ impl Narrator<'_> {
             }
             (.., [message]) => {
                 let sender =
-                    Placeholders { faces: self.faces, ..Placeholders::of(NodeSet::of(message.from)) }.fill("{from}");
+                    Placeholders { twins: self.twins, ..Placeholders::of(NodeSet::of(message.from)) }.fill("{from}");
                 format!("On a message from {sender}, {node} commits {what} and applies {them}.")
             }
             _ if self.protocol.is_leaderless_log() && phrases::are_defined(self.protocol) => {

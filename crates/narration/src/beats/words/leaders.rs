@@ -47,7 +47,7 @@ impl Narrator<'_> {
                 let placeholders = Placeholders { to: leader.to_string(), ..Placeholders::of(NodeSet::of(node)) };
                 placeholders.fill(self.narration().timeout.unwrap_or_default())
             }
-            Silence::SecondFace => format!("A timer of {node}’s second copy runs out."),
+            Silence::SecondTwin => format!("A timer of {node}’s second copy runs out."),
             Silence::Election => {
                 let election = self.narration().succession.election();
                 format!("The {election} in which {node} took part has not ended in time, so {node} tries again.")

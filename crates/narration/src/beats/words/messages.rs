@@ -31,7 +31,7 @@ impl Narrator<'_> {
         let is_to_all = to.len() == others && others > 1 && phrase.part != MessageRole::Report && !joins;
         let placeholders = Placeholders {
             from,
-            faces: self.faces,
+            twins: self.twins,
             to: if is_to_all { "all others".to_owned() } else { nodes(to) },
             epoch: self.epoch(epoch).unwrap_or_default(),
             number: epoch,
@@ -137,7 +137,7 @@ impl Narrator<'_> {
         let placeholders = Placeholders {
             from,
             past: verdict == Verdict::Granted && self.has_moved_on(),
-            faces: self.faces,
+            twins: self.twins,
             to: asker.to_string(),
             epoch: self.epoch(*epoch).unwrap_or_default(),
             what: if commands.is_empty() { "the entries".to_owned() } else { self.commands(commands) },

@@ -15,10 +15,10 @@ mod votes;
 
 use super::beat::{Beat, BeatMessage};
 use super::claim::{BeatClaim, Reason};
-use super::faces::Twin;
 use super::item::Note;
 use super::phrases;
 use super::template::{self, Placeholders};
+use super::twins::Twin;
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::World;
@@ -58,7 +58,7 @@ pub(super) fn beat(
     let only_receiver = notes::sample_receiver(world, &claim, &all_messages);
     let mut messages: Vec<BeatMessage> =
         all_messages.iter().filter(|message| only_receiver.is_none_or(|to| to == message.to)).cloned().collect();
-    let faces = byzantine::single_twin_senders(all_messages.iter().map(|message| (message.from, message.face)));
+    let twins = byzantine::single_twin_senders(all_messages.iter().map(|message| (message.from, message.twin)));
     let protocol = world.scenario().protocol;
     let narrator = Narrator {
         world,
@@ -66,13 +66,13 @@ pub(super) fn beat(
         messages: &messages,
         all_messages: &all_messages,
         notes,
-        faces: &faces,
+        twins: &twins,
         on_stage: true,
     };
 
     let (mut name, sentence) = narrator.describe(&claim);
-    if !faces.is_empty() && name.chars().count() > MAX_NAME_CHARS {
-        (name, _) = Narrator { faces: &[], ..narrator }.describe(&claim);
+    if !twins.is_empty() && name.chars().count() > MAX_NAME_CHARS {
+        (name, _) = Narrator { twins: &[], ..narrator }.describe(&claim);
     }
 
     // The text for diagrams differs only in the remark about hidden messages.
@@ -130,7 +130,7 @@ struct Narrator<'a> {
     all_messages: &'a [BeatMessage],
     notes: &'a [Note],
     /// The Byzantine senders whose messages all came from one twin.
-    faces: &'a [(NodeId, Twin)],
+    twins: &'a [(NodeId, Twin)],
     /// Whether the text appears beside the stage rather than below a diagram.
     on_stage: bool,
 }
@@ -154,7 +154,7 @@ impl Narrator<'_> {
                 (name, format!("{sentence} {}", self.blocked_replies()))
             }
             BeatClaim::Lost => self.lost_messages(),
-            BeatClaim::Lies { nodes, audiences } => byzantine::introduction(*nodes, *audiences),
+            BeatClaim::Equivocates { nodes, audiences } => byzantine::introduction(*nodes, *audiences),
             BeatClaim::TimedOut { node, silence, .. } => {
                 (format!("{node} times out"), self.timeout(*node, *silence) + &self.timeout_growth(*node))
             }

@@ -63,7 +63,7 @@ impl Narrator<'_> {
         let joined = joiners.fill(&format!("{{from}} {joins}"));
         // Each of the two copies of a Byzantine sender is heard by only some nodes.
         let (qualifier, receivers) =
-            if self.faces.is_empty() { ("", "all others") } else { (" that hears {them}", "all that hear it") };
+            if self.twins.is_empty() { ("", "all others") } else { (" that hears {them}", "all that hear it") };
         if heard_first_caller == placeholders.from {
             let sends = upper(
                 &placeholders

@@ -38,6 +38,6 @@ pub fn message_choices(player: &Player, line: &MessageLine) -> Vec<Choice> {
         vec![drop, deliver, hold, choice(labels::DELAY, Action::DelayMessage { id, by_us: DELAY_US })]
     };
     choices.extend(despite_tcp(player, labels::DUPLICATE, [Action::DuplicateMessage { id }]));
-    choices.retain(|choice| choice.actions().iter().all(|action| player.refuses(action).is_none()));
+    choices.retain(|choice| choice.actions().iter().all(|action| player.rejection(action).is_none()));
     choices
 }

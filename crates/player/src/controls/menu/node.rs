@@ -97,7 +97,7 @@ fn timers(player: &Player, node: NodeId) -> Vec<Choice> {
         return Vec::new();
     }
     let is_manual = world.network().manual();
-    let lists_all = is_manual && !player.tells_story();
+    let lists_all = is_manual && !player.is_story();
     let choice = |(timer, ..): (u8, u64, u64)| {
         let name = *world.scenario().protocol.timers().get(usize::from(timer))?;
         let label = match world.cluster().timer_purpose(node, timer) {

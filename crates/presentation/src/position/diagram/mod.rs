@@ -32,7 +32,7 @@ pub struct Picture {
     /// The text alternative.
     pub description: String,
     /// The location of each event, indexed by row and column.
-    pub places: Vec<Vec<Point>>,
+    pub points: Vec<Vec<Point>>,
 }
 
 /// Draws a diagram, even one that cannot occur. With an `answer`, circles the events that make it impossible or violate
@@ -63,7 +63,7 @@ pub fn draw(diagram: &Diagram, answer: Option<&Answer>, clocks: bool) -> Picture
         width: (end.x.max(layout.right) + MARGIN).ceil(),
         height: (end.y + MARGIN).ceil(),
         description: words::description(&execution, &at_fault, clocks),
-        places: layout.locations,
+        points: layout.locations,
     }
 }
 

@@ -4,5 +4,5 @@
 mod names;
 mod part;
 
-pub use names::{Files, Find, Found, LookupError, Name, Place, Shipped, gather, names};
+pub use names::{FileLocation, Files, Find, Found, LookupError, Name, Shipped, gather, names};
 pub use part::{ItemError, Part};

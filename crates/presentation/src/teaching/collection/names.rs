@@ -14,14 +14,14 @@ use thiserror::Error;
 /// A location at which a referenced file may exist.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
-pub struct Place {
+pub struct FileLocation {
     /// Whether `path` is relative to the playground's site. Otherwise it is relative to the collection's folder.
     pub shipped: bool,
     pub path: String,
 }
 
 /// A callback that reads the file at a location. It returns `None` if the file does not exist.
-pub type Find<'a> = &'a dyn Fn(&Place) -> Result<Option<String>, String>;
+pub type Find<'a> = &'a dyn Fn(&FileLocation) -> Result<Option<String>, String>;
 
 /// Why a file reference in a collection cannot be resolved.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -53,7 +53,7 @@ pub struct Name {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Found {
-    pub place: Place,
+    pub location: FileLocation,
     /// The JSON that can replace the name in the collection.
     pub item: Value,
 }
@@ -70,11 +70,11 @@ impl Name {
     }
 
     /// Returns the possible locations of the file, in lookup order.
-    pub fn places(&self) -> Vec<Place> {
-        let local = |folder: &str| Place { shipped: false, path: format!("{folder}{}.json", self.name) };
-        let shipped = |folder: &str| Place { shipped: true, ..local(folder) };
+    pub fn locations(&self) -> Vec<FileLocation> {
+        let local = |folder: &str| FileLocation { shipped: false, path: format!("{folder}{}.json", self.name) };
+        let shipped = |folder: &str| FileLocation { shipped: true, ..local(folder) };
         match self.part {
-            Part::Scenario => vec![Place { shipped: false, path: self.name.clone() }],
+            Part::Scenario => vec![FileLocation { shipped: false, path: self.name.clone() }],
             Part::Lesson => vec![local(""), shipped("lessons/")],
             Part::Challenge => vec![local(""), local("../challenges/"), shipped("challenges/")],
             Part::Practice => vec![local("")],
@@ -86,14 +86,14 @@ impl Name {
     /// Finds and validates the file. Skips files of another kind, because a lesson and a challenge may share a name.
     pub fn find(&self, find: Find<'_>) -> Result<Found, LookupError> {
         let mut first_error = None;
-        for place in self.places() {
-            let contents = find(&place).map_err(|message| LookupError::Callback { message })?;
+        for location in self.locations() {
+            let contents = find(&location).map_err(|message| LookupError::Callback { message })?;
             let Some(text) = contents else { continue };
             let parsed = self
                 .parse_item(&text)
-                .map_err(|cause| LookupError::Invalid { path: place.path.clone(), cause: Box::new(cause) });
+                .map_err(|cause| LookupError::Invalid { path: location.path.clone(), cause: Box::new(cause) });
             if self.has_expected_kind(&text) {
-                return parsed.map(|item| Found { place, item });
+                return parsed.map(|item| Found { location, item });
             }
             // Some servers answer every unknown URL with an HTML page. Treat that as a missing file.
             if !text.trim_start().starts_with('<') {
@@ -131,9 +131,9 @@ impl Name {
     }
 
     fn not_found_error(&self) -> LookupError {
-        let places = self.places();
-        let path = places[0].path.clone();
-        if places.iter().any(|place| place.shipped) {
+        let locations = self.locations();
+        let path = locations[0].path.clone();
+        if locations.iter().any(|location| location.shipped) {
             LookupError::NotInFolderOrShipped { path, kind: self.part }
         } else {
             LookupError::NotInFolder { path }
@@ -175,7 +175,7 @@ pub fn gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Resul
             if let Some(name) = Name::of(part, item) {
                 let found = name.find(find)?;
                 let inlines_shipped = shipped == Shipped::Replace && part != Part::Exercise;
-                if !found.place.shipped || inlines_shipped {
+                if !found.location.shipped || inlines_shipped {
                     *item = found.item;
                 }
             }
@@ -190,7 +190,7 @@ pub fn gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Resul
 /// A cache of prefetched files, for callers that load asynchronously and so cannot block inside [`gather`].
 #[derive(Clone, Debug, Default)]
 pub struct Files {
-    fetched: BTreeMap<Place, Option<String>>,
+    fetched: BTreeMap<FileLocation, Option<String>>,
     /// Whether to try the shipped files before the collection's folder.
     shipped_first: bool,
 }
@@ -204,21 +204,21 @@ impl Files {
 
     /// Returns the locations to fetch next, which can be fetched in parallel. The list is empty when all lookups are
     /// done.
-    pub fn wanted(&self, collection: &Value) -> Vec<Place> {
-        let mut wanted: Vec<Place> = names(collection).iter().flat_map(|name| self.wanted_for(name)).collect();
+    pub fn wanted(&self, collection: &Value) -> Vec<FileLocation> {
+        let mut wanted: Vec<FileLocation> = names(collection).iter().flat_map(|name| self.wanted_for(name)).collect();
         wanted.compact_sort();
         wanted.dedup();
         wanted
     }
 
-    fn wanted_for(&self, name: &Name) -> Vec<Place> {
-        let mut places = name.places();
+    fn wanted_for(&self, name: &Name) -> Vec<FileLocation> {
+        let mut locations = name.locations();
         if self.shipped_first {
-            places.reverse();
+            locations.reverse();
         }
-        for place in places {
-            match self.fetched.get(&place) {
-                None => return vec![place],
+        for location in locations {
+            match self.fetched.get(&location) {
+                None => return vec![location],
                 Some(Some(text)) if name.has_expected_kind(text) => {
                     // Only a deck can refer to further files.
                     if name.part != Part::Deck {
@@ -233,12 +233,12 @@ impl Files {
     }
 
     /// Stores the result of a fetch. `None` means that the file does not exist.
-    pub fn insert(&mut self, place: Place, text: Option<String>) {
-        self.fetched.insert(place, text);
+    pub fn insert(&mut self, location: FileLocation, text: Option<String>) {
+        self.fetched.insert(location, text);
     }
 
     /// Returns the text of a file, if it has been fetched and exists.
-    pub fn get(&self, place: &Place) -> Option<String> {
-        self.fetched.get(place).cloned().flatten()
+    pub fn get(&self, location: &FileLocation) -> Option<String> {
+        self.fetched.get(location).cloned().flatten()
     }
 }

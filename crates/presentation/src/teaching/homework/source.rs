@@ -58,11 +58,11 @@ impl Source {
     /// Parses a file, and calls `load` for the paths in [`Source::named_files`].
     pub fn read(text: &str, load: Load<'_>) -> Result<Source, SourceError> {
         let named = Source::named_files(text);
-        Source::find(text, &|place| {
-            if place.shipped || !named.contains(&place.path) {
+        Source::find(text, &|location| {
+            if location.shipped || !named.contains(&location.path) {
                 return Ok(None);
             }
-            load(&place.path).map(Some)
+            load(&location.path).map(Some)
         })
     }
 
@@ -95,15 +95,15 @@ impl Source {
     /// Returns the paths that [`Source::read`] will load.
     pub fn named_files(text: &str) -> Vec<String> {
         let names = names(&json::parse(text.as_bytes()).unwrap_or_default());
-        let last_local_place = |name: &Name| name.places().into_iter().rfind(|place| !place.shipped);
-        names.iter().filter_map(last_local_place).map(|place| place.path).collect()
+        let last_local_location = |name: &Name| name.locations().into_iter().rfind(|location| !location.shipped);
+        names.iter().filter_map(last_local_location).map(|location| location.path).collect()
     }
 
     /// Returns the link that opens the file, if it is a practice set.
     pub fn link(&self) -> Result<String, InputError> {
         match &self.assignments[..] {
             [Assignment::Practice(set)] => Ok(Sheet::new(set.clone(), None).link()),
-            _ => Err(InputError::Refused("only a practice set fits into a link".to_owned())),
+            _ => Err(InputError::Rejected("only a practice set fits into a link".to_owned())),
         }
     }
 

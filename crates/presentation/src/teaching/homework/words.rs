@@ -131,7 +131,7 @@ pub fn student(id: &str) -> String {
 }
 
 /// Formats the question counter of a practice set. `index` is zero-based.
-pub fn place(index: usize, total: usize) -> String {
+pub fn counter(index: usize, total: usize) -> String {
     if index < total { format!("Question {} of {total}", index + 1) } else { "After the last question".to_owned() }
 }
 

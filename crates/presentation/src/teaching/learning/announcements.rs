@@ -81,7 +81,7 @@ fn challenge_announcements(attempt: &Attempt) -> Vec<Announcement> {
     }
     // A learner who claims that the challenge is impossible must give a reason.
     match attempt.why {
-        Why::Owed => announcements.push(Announcement::new(words::WHY)),
+        Why::Pending => announcements.push(Announcement::new(words::WHY)),
         Why::Chosen(index) => {
             announcements.extend(challenge.why.get(index).map(|why| Announcement::authored(&why.reveal)))
         }

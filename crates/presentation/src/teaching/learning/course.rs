@@ -64,7 +64,7 @@ pub enum Why {
     #[default]
     NoClaim,
     /// The learner has made the claim, but has not given a reason yet.
-    Owed,
+    Pending,
     /// The index of one of the reasons that the author offers. Index 0 is the correct one.
     Chosen(usize),
     /// Free text, used if the author offers no reasons. Only its length is checked.
@@ -81,7 +81,7 @@ impl Why {
     /// Returns whether the reason is good enough for the claim to be sent to the model checker.
     pub fn suffices(&self) -> bool {
         match self {
-            Why::NoClaim | Why::Owed => false,
+            Why::NoClaim | Why::Pending => false,
             Why::Chosen(index) => *index == CORRECT_CHOICE,
             Why::Written(text) => text.split_whitespace().count() >= MIN_REASON_WORDS,
         }

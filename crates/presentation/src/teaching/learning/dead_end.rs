@@ -82,7 +82,7 @@ impl GoalCheck<'_> {
     }
 
     fn at_least(&self, quantity: Quantity, min: u64) -> bool {
-        holds(&Condition::Number { of: quantity, least: min, most: u64::MAX }, self.world)
+        holds(&Condition::Number { of: quantity, min, max: u64::MAX }, self.world)
     }
 
     /// Returns why a specific goal is unreachable, or else why the run cannot continue at all.
@@ -148,7 +148,7 @@ impl GoalCheck<'_> {
                 }
             }
             Condition::Leader { node: Which::One(node), epoch: Some(epoch) } => self.why_cannot_lead(*node, *epoch),
-            Condition::Number { of, most, .. } => self.why_over_limit(*of, *most),
+            Condition::Number { of, max, .. } => self.why_over_limit(*of, *max),
             _ => None,
         }
     }
@@ -183,7 +183,7 @@ impl GoalCheck<'_> {
         // It is too late to start a new interval, so only a past or an ongoing one can be long enough.
         let mut evaluation = Evaluation::before(goal.clone(), self.world);
         let is_met = evaluation.holds(self.world);
-        let (_, intervals) = evaluation.stretches().next()?;
+        let (_, intervals) = evaluation.intervals().next()?;
         let can_finish = intervals.present.is_some_and(|ongoing| ongoing.from_us + for_us <= *deadline);
         if is_met || can_finish {
             return None;

@@ -1,7 +1,7 @@
 //! Progress meters for the timed parts of a challenge's goal, such as "no leader for 5 seconds".
 
 use super::words;
-use consensus_engine::evaluation::Stretches;
+use consensus_engine::evaluation::Intervals;
 use consensus_engine::scenario::Condition;
 use consensus_engine::scenario::condition::Time;
 use consensus_player::player::Player;
@@ -21,7 +21,7 @@ pub fn meters(goal: &Condition, player: &Player) -> Vec<Meter> {
     let world = player.session().world();
     let start_us = world.scenario().opens_at_us.unwrap_or(0);
     let mut meters: Vec<Meter> =
-        player.stretches().filter_map(|(part, intervals)| duration_meter(part, intervals, start_us)).collect();
+        player.intervals().filter_map(|(part, intervals)| duration_meter(part, intervals, start_us)).collect();
     // The page shows no clock when messages are delivered manually.
     if !world.network().manual() {
         meters.extend(conjuncts(goal).into_iter().filter_map(|part| window_meter(part, player.shown())));
@@ -61,7 +61,7 @@ fn conjuncts(goal: &Condition) -> Vec<&Condition> {
 }
 
 /// Returns the meter for a state that must last for a given time. `intervals` has its longest and its ongoing interval.
-fn duration_meter(part: &Condition, intervals: Stretches, start_us: u64) -> Option<Meter> {
+fn duration_meter(part: &Condition, intervals: Intervals, start_us: u64) -> Option<Meter> {
     let Condition::Lasting { condition, held, for_us, from_us, to_us, .. } = part else { return None };
     let longest = intervals.longest.map_or(0, |interval| interval.length_us().min(*for_us));
     let shows_ongoing = intervals.present != intervals.longest && longest < *for_us;
@@ -75,7 +75,7 @@ fn duration_meter(part: &Condition, intervals: Stretches, start_us: u64) -> Opti
 fn window_meter(part: &Condition, now: u64) -> Option<Meter> {
     let Condition::Over { time: Time::Never | Time::Always, condition, from_us, to_us } = part else { return None };
     // Authors use a trivially true condition to let time pass. It needs no meter.
-    if matches!(**condition, Condition::Number { least: 0, most: u64::MAX, .. }) {
+    if matches!(**condition, Condition::Number { min: 0, max: u64::MAX, .. }) {
         return None;
     }
     let text = if now < *from_us {

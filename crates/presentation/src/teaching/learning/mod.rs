@@ -12,7 +12,7 @@ pub mod course;
 pub mod dead_end;
 pub mod help;
 pub mod meter;
-pub mod refusal;
+pub mod rejection;
 pub mod right_answer;
 pub mod subject;
 pub mod words;

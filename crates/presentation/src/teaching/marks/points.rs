@@ -15,7 +15,7 @@ impl Points {
 
     /// Parses the points for a correct answer. Fails unless `text` is a number above zero.
     pub fn read(text: &str) -> Result<Points, InputError> {
-        Points::parse(text).filter(|points| points.0 > 0).ok_or_else(|| InputError::Refused(words::bad_points(text)))
+        Points::parse(text).filter(|points| points.0 > 0).ok_or_else(|| InputError::Rejected(words::bad_points(text)))
     }
 
     /// Parses a number with a decimal point or comma, and truncates it to two decimals. Accepts thousands separators,

@@ -30,7 +30,7 @@ impl ProgramMark {
         let mut verdicts = Vec::new();
         for code in codes {
             let trial = Trial::new(code, TrialOptions { exercise: Some(exercise), ..TrialOptions::default() });
-            let mut trial = trial.map_err(|error| InputError::Refused(format!("{name}: {error}")))?;
+            let mut trial = trial.map_err(|error| InputError::Rejected(format!("{name}: {error}")))?;
             verdicts.extend(trial.advance(u64::MAX).cloned());
         }
         // A program without a failure ranks above all stages.

@@ -41,7 +41,7 @@ pub fn choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Resul
 
 /// Selects the assignment as [`choose`] does, and then determines the table's answer and ID columns for it.
 pub fn settle(source: &Source, id: Option<&str>, table: &mut Table) -> Result<Assignment, InputError> {
-    let assignment = choose(source, id, Some(table)).map_err(|error| InputError::Refused(error.to_string()))?;
+    let assignment = choose(source, id, Some(table)).map_err(|error| InputError::Rejected(error.to_string()))?;
     columns::settle(table, &assignment);
     if source.assignments.len() > 1 {
         table.notices.push(format!("the challenge {} is marked", assignment.id()));
@@ -53,11 +53,11 @@ pub fn settle(source: &Source, id: Option<&str>, table: &mut Table) -> Result<As
 pub fn solution(assignment: &Assignment, student: Option<Student>) -> Result<String, InputError> {
     // This error is returned only if the assignment turns out to be personal.
     let student =
-        student.ok_or(InputError::Refused("each student has another solution; name one with --student ID".to_owned()));
+        student.ok_or(InputError::Rejected("each student has another solution; name one with --student ID".to_owned()));
     let challenge = match assignment {
         Assignment::Challenge(challenge) => challenge,
         Assignment::Practice(set) if set.handout => {
-            return Err(InputError::Refused(SolutionError::Handout.to_string()));
+            return Err(InputError::Rejected(SolutionError::Handout.to_string()));
         }
         Assignment::Practice(set) => return Ok(Sheet::new(set.clone(), Some(student?)).solved().link()),
     };
@@ -71,8 +71,8 @@ pub fn solution(assignment: &Assignment, student: Option<Student>) -> Result<Str
         }
         _ => challenge.solved(),
     };
-    let solved = solved.map_err(|error| InputError::Refused(error.to_string()))?;
-    link::try_encode(&solved).map_err(|error| InputError::Refused(error.to_string()))
+    let solved = solved.map_err(|error| InputError::Rejected(error.to_string()))?;
+    link::try_encode(&solved).map_err(|error| InputError::Rejected(error.to_string()))
 }
 
 /// Grades one submission: a text with a link, a scenario file, or the word [`CLAIM`]. If `student` is `None`, accepts

@@ -93,18 +93,18 @@ impl Submissions {
     /// Parses a deadline for these submissions. A date without a time means the end of that day.
     pub fn deadline(&self, text: &str) -> Result<Time, InputError> {
         if !self.have_times() {
-            return Err(InputError::Refused(words::NO_TIMES.to_owned()));
+            return Err(InputError::Rejected(words::NO_TIMES.to_owned()));
         }
         let zone = time::zone(text);
         let has_other_zone = |row: &Submission| row.has_readable_time() && time::zone(&row.time) != zone;
         if !zone.is_empty() && self.rows.iter().any(has_other_zone) {
-            return Err(InputError::Refused(words::other_zone(&zone)));
+            return Err(InputError::Rejected(words::other_zone(&zone)));
         }
         let unambiguous = match Notation::TYPED.read(text) {
             [Some(first), Some(second)] if first != second => None,
             [first, second] => first.or(second),
         };
-        unambiguous.map(|span| span.latest).ok_or_else(|| InputError::Refused(words::bad_deadline(text)))
+        unambiguous.map(|span| span.latest).ok_or_else(|| InputError::Rejected(words::bad_deadline(text)))
     }
 
     /// Flags the marks whose points the lecturer must decide. A `deadline` overrides the platform's own.

@@ -109,7 +109,7 @@ impl Policy {
         let mut policy = Policy { regrade, ..Policy::default() };
         for name in accepted {
             let flag = Flag::ACCEPTABLE.iter().find(|flag| flag.name() == name);
-            policy.accepted.push(*flag.ok_or_else(|| InputError::Refused(words::bad_flag(name)))?);
+            policy.accepted.push(*flag.ok_or_else(|| InputError::Rejected(words::bad_flag(name)))?);
         }
         Ok(policy)
     }
@@ -176,7 +176,7 @@ pub enum WorksheetError {
 
 impl From<WorksheetError> for InputError {
     fn from(error: WorksheetError) -> InputError {
-        InputError::Refused(error.to_string())
+        InputError::Rejected(error.to_string())
     }
 }
 
@@ -197,9 +197,9 @@ impl Worksheet {
         if let (Some(chosen), Some(maximum)) = (chosen, maximum)
             && chosen > maximum
         {
-            return Err(InputError::Refused(words::too_many_points(chosen, maximum)));
+            return Err(InputError::Rejected(words::too_many_points(chosen, maximum)));
         }
-        chosen.or(maximum).ok_or_else(|| InputError::Refused(words::no_maximum(self.unparsed_maximum.as_deref())))
+        chosen.or(maximum).ok_or_else(|| InputError::Rejected(words::no_maximum(self.unparsed_maximum.as_deref())))
     }
 
     /// Computes the new grade of each row.
@@ -313,7 +313,7 @@ fn better_attempt(left: Option<Points>, right: Option<Points>) -> Option<Points>
 pub fn check_links(marks: &[Mark]) -> Result<(), InputError> {
     let any_link_belongs = marks.iter().any(|mark| mark.link.is_some() && !mark.is_foreign);
     if !any_link_belongs && marks.iter().any(|mark| mark.is_foreign) {
-        return Err(InputError::Refused(words::NO_LINK_BELONGS.to_owned()));
+        return Err(InputError::Rejected(words::NO_LINK_BELONGS.to_owned()));
     }
     Ok(())
 }

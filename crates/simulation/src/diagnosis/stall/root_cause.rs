@@ -60,7 +60,7 @@ impl RootCause {
             RootCause::UnavailablePrimaries(_) => Cause::UnavailablePrimary,
             RootCause::OldLeader { .. } => Cause::OldLeader,
             RootCause::OutdatedCandidates { .. } => Cause::OutdatedLog,
-            RootCause::Byzantine(_) => Cause::Liars,
+            RootCause::Byzantine(_) => Cause::Byzantine,
             RootCause::PartialCuts => Cause::DisturbedElections,
             RootCause::NoFault => Cause::NoProgress,
         }

@@ -32,7 +32,7 @@ pub struct Progress {
     /// The number of steps taken so far.
     pub steps: u64,
     /// The step limit, at which the search gives up.
-    pub most_steps: u64,
+    pub max_steps: u64,
 }
 
 /// A register that is not linearizable. Its history is linearizable before position `from`, and probably stops being so
@@ -74,7 +74,7 @@ impl<H: Borrow<History>> Judge<H> {
         // Search the smallest registers first, before a large one can use up the step limit.
         let mut waiting: Vec<usize> = (0..keys.len()).collect();
         waiting.sort_by_key(|key| std::cmp::Reverse((operation_ids[*key].len(), *key)));
-        let progress = Progress { operations: operations.len() as u32, most_steps: steps, ..Progress::default() };
+        let progress = Progress { operations: operations.len() as u32, max_steps: steps, ..Progress::default() };
         let by_time = match order_doubt {
             Some(OrderDoubt::Sorted(sorted)) => Some(Box::new(Judge::new(sorted.clone(), steps))),
             Some(OrderDoubt::Unusable(_)) | None => None,
@@ -119,7 +119,7 @@ impl<H: Borrow<History>> Judge<H> {
 
     /// Continues the search in the history's own order. Returns whether there is more to do.
     fn search_registers(&mut self, steps: u64) -> bool {
-        let mut steps_left = steps.max(1).min(self.progress.most_steps - self.progress.steps);
+        let mut steps_left = steps.max(1).min(self.progress.max_steps - self.progress.steps);
         while steps_left > 0 && self.refuted.is_none() {
             let Some(&key) = self.waiting.last() else { break };
             let mut search = self.search.take().unwrap_or_else(|| {
@@ -138,7 +138,7 @@ impl<H: Borrow<History>> Judge<H> {
             }
             self.progress.steps += before - steps_left;
         }
-        self.search_verdict().is_none() && self.progress.steps < self.progress.most_steps
+        self.search_verdict().is_none() && self.progress.steps < self.progress.max_steps
     }
 
     /// Returns how far the search has come.

@@ -203,7 +203,7 @@ fn read_quantity(object: &Object<'_>, path: &Path<'_>) -> Result<Option<Conditio
             return Err(object.field_error(unknown, FieldProblem::NotAlone { other: name }));
         }
         let (min, max) = read_range(json, &Path::Field(path, name))?;
-        return Ok(Some(Condition::Number { of: quantity, least: min, most: max }));
+        return Ok(Some(Condition::Number { of: quantity, min, max }));
     }
     Ok(None)
 }
@@ -277,7 +277,7 @@ pub(super) fn write(condition: &Condition) -> Value {
         Condition::Stalled(cause) => put("stalled", cause.as_deref().unwrap_or("any").into()),
         Condition::Broken(assumption) => put("broken", assumption.map_or("any", Assumption::name).into()),
         Condition::Possible(value) => put("possible", json!(value)),
-        Condition::Number { of: quantity, least: min, most: max } => {
+        Condition::Number { of: quantity, min, max } => {
             put(keyword_for(QUANTITIES, *quantity), write_range(*min, *max))
         }
     }

@@ -12,7 +12,7 @@ use consensus_protocols::protocol::{NodeId, NodeSet};
 /// Reports that a run has more Byzantine nodes than its protocol tolerates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct TooManyLiars {
+pub struct TooManyByzantine {
     /// The assumption, as a sentence.
     pub sentence: &'static str,
     /// What has happened instead, as a clause.
@@ -25,14 +25,14 @@ pub struct TooManyLiars {
     pub(crate) in_report: &'static str,
 }
 
-impl TooManyLiars {
+impl TooManyByzantine {
     /// Returns the broken assumption if `scenario` configures more Byzantine nodes than its protocol tolerates.
-    pub fn of(scenario: &Scenario) -> Option<TooManyLiars> {
-        let liars = ByzantineConfig::read(&scenario.setup()).ok()?;
-        TooManyLiars::check(scenario, liars.nodes.len(), liars.from_us)
+    pub fn of(scenario: &Scenario) -> Option<TooManyByzantine> {
+        let byzantine = ByzantineConfig::read(&scenario.setup()).ok()?;
+        TooManyByzantine::check(scenario, byzantine.nodes.len(), byzantine.from_us)
     }
 
-    fn check(scenario: &Scenario, count: usize, at_us: u64) -> Option<TooManyLiars> {
+    fn check(scenario: &Scenario, count: usize, at_us: u64) -> Option<TooManyByzantine> {
         let nodes = usize::from(scenario.nodes);
         if count <= scenario.protocol.tolerated_byzantine_nodes(nodes) {
             return None;
@@ -47,7 +47,7 @@ impl TooManyLiars {
             ("Nodes may crash, but none is Byzantine.", "a node is Byzantine", "A node may crash, but it never lies.")
         };
         let by = format!("{} among {nodes} nodes", describe_byzantine_count(count));
-        Some(TooManyLiars { sentence, breach, by, at_us, in_report })
+        Some(TooManyByzantine { sentence, breach, by, at_us, in_report })
     }
 }
 
@@ -128,8 +128,8 @@ impl World {
     }
 
     /// Returns the broken assumption if more nodes are currently Byzantine than the protocol tolerates.
-    pub fn too_many_liars(&self) -> Option<TooManyLiars> {
-        TooManyLiars::check(&self.scenario, self.byzantine.nodes.len(), self.byzantine.config.from_us)
+    pub fn too_many_byzantine(&self) -> Option<TooManyByzantine> {
+        TooManyByzantine::check(&self.scenario, self.byzantine.nodes.len(), self.byzantine.config.from_us)
     }
 
     /// Returns the broken assumption if the Byzantine nodes alone were tolerable, but crashes then left no honest
@@ -141,7 +141,7 @@ impl World {
     /// Returns the number of crashed honest nodes if too few remain for a quorum. Returns `None` if there are no
     /// Byzantine nodes, or if they alone are too many.
     fn crashes_preventing_quorum(&self) -> Option<usize> {
-        if self.byzantine.nodes.is_empty() || self.too_many_liars().is_some() {
+        if self.byzantine.nodes.is_empty() || self.too_many_byzantine().is_some() {
             return None;
         }
         let down = NodeId::all(self.nodes.len()).filter(|node| self.started(*node) && !self.nodes[*node].up);
@@ -169,7 +169,7 @@ impl World {
 
     /// Explains why progress is currently not guaranteed, if Byzantine nodes are the reason.
     pub(crate) fn byzantine_liveness_caveat(&self) -> Option<String> {
-        if let Some(broken) = self.too_many_liars() {
+        if let Some(broken) = self.too_many_byzantine() {
             return Some(format!("progress is not promised with {}", broken.by));
         }
         self.crashes_preventing_quorum().map(|_| {
@@ -194,7 +194,7 @@ impl World {
                 binder.begin_byzantine_fault(&self.byzantine.config, leader);
             }
             for node in self.byzantine.nodes.iter() {
-                self.cluster.begin_to_lie(node);
+                self.cluster.turn_byzantine(node);
             }
             let [.., last_fault_at] = self.disturbances.last_faults;
             self.check_honest_quorum(self.byzantine.config.from_us.max(last_fault_at));

@@ -129,7 +129,7 @@ impl World {
             let details = SendDetails {
                 handler: handler_event,
                 fields: self.message_data(slot),
-                twin: self.cluster.message_face(slot),
+                twin: self.cluster.message_twin(slot),
             };
             self.notes.sent.push(details);
         }

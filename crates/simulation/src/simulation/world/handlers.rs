@@ -37,7 +37,7 @@ impl World {
         if self.is_program
             && let Some(failure) = self.failure()
         {
-            self.ended = Some(EndReason::Refused(failure.sentence));
+            self.ended = Some(EndReason::Rejected(failure.sentence));
         }
         if self.withholding.is_active() {
             self.release_outdated(node);
@@ -71,7 +71,7 @@ impl World {
         }
         // A Byzantine node runs two copies of the protocol (twins), but starting it creates only one.
         if matches!(input, Input::Start) && self.byzantine.contains(node) {
-            self.cluster.begin_to_lie(node);
+            self.cluster.turn_byzantine(node);
         }
     }
 

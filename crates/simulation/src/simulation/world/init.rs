@@ -95,7 +95,7 @@ impl World {
         if self.scenario.protocol.timing == TimingModel::Synchronous && config.model != Model::Synchronous {
             let cause =
                 if config.model == Model::Asynchronous { "the asynchronous model" } else { "partial synchrony" };
-            self.break_assumption(Assumption::DeltaIsTold, cause);
+            self.break_assumption(Assumption::DeltaIsKnown, cause);
         }
         if config.model == Model::Asynchronous && config.loss_ppm > 0 && !self.network.in_order() {
             self.break_assumption(Assumption::ReliableLinks, "network.loss");

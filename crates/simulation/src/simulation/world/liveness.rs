@@ -23,7 +23,7 @@ impl World {
     /// Returns whether the protocol must make progress: whether the nodes that it needs are correct and reach each
     /// other.
     pub fn can_progress(&self) -> bool {
-        if self.too_many_liars().is_some() {
+        if self.too_many_byzantine().is_some() {
             return false;
         }
         match self.scenario().protocol.liveness_condition {

@@ -1,6 +1,6 @@
 //! Text templates for the step-by-step narration of Ben-Or's randomised binary consensus.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -34,33 +34,33 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        told(
+        narrated(
             rule::ADOPT,
             RuleUsage::Estimate("{from} adopt{s} {0}"),
             "{from} know{s} that {1} proposed {0}. That is too few for a decision, but another node may have decided \
              {0}. So {it} take{s} {0} into the next round, and toss{es} no coin.",
         ),
-        told(
+        narrated(
             rule::NOT_ADOPTED,
             LOCAL_COIN_STEP,
             "{from} {has} seen {0} among the proposals, and should adopt it. Without that rule, a coin chooses \
              instead.",
         ),
-        told(
+        narrated(
             rule::JOIN,
             RuleUsage::Estimate("{from} skip{s} to round {1}"),
             "{from} {is} behind when a report of round {1} arrives. So {each} joins that round with the value of the \
              report. That rule is not in the paper.",
         ),
-        told(rule::GLOBAL_COIN, SHARED_COIN_STEP, SHARED_COIN_TEXT),
-        told(rule::TOSS_SHARED, SHARED_COIN_STEP, SHARED_COIN_TEXT),
-        told(
+        narrated(rule::GLOBAL_COIN, SHARED_COIN_STEP, SHARED_COIN_TEXT),
+        narrated(rule::TOSS_SHARED, SHARED_COIN_STEP, SHARED_COIN_TEXT),
+        narrated(
             rule::TOSS,
             LOCAL_COIN_STEP,
             "{from} {has} seen no value among the proposals. So {each} tosses a coin of its own for the next round.",
         ),
-        told(rule::DECIDE, RuleUsage::Delivery, "{it} {has} received proposals for that value from {1}"),
-        told(rule::LEARN, RuleUsage::Delivery, "{1} has told {them} the decision"),
+        narrated(rule::DECIDE, RuleUsage::Delivery, "{it} {has} received proposals for that value from {1}"),
+        narrated(rule::LEARN, RuleUsage::Delivery, "{1} has told {them} the decision"),
     ],
     coin_rounds: Some(CoinRounds {
         counts: &[rule::COUNT_REPORT.0, rule::COUNT_PROPOSAL.0, rule::LEARN.0],

@@ -103,7 +103,7 @@ fn batch_chip(state: &BenOrLog, owner: NodeId, names: &Names<'_>, show_owner: bo
     let batch = state.batch(owner);
     let standing = state.standing(owner);
     let vote = |is_in| if is_in { "in" } else { "out" };
-    let (detail, look) = match standing {
+    let (detail, style) = match standing {
         Standing::Tossed(is_in) => (format!("coin: {}", vote(is_in)), EntryStyle::Waiting),
         _ if batch.is_empty() => return None,
         Standing::Gathering(true) => (String::new(), EntryStyle::Waiting),
@@ -119,5 +119,5 @@ fn batch_chip(state: &BenOrLog, owner: NodeId, names: &Names<'_>, show_owner: bo
         None => (owner.to_string(), None),
     };
     let is_tossed = matches!(standing, Standing::Tossed(_));
-    Some(Chip { is_tossed, ..Chip::new(name, detail, colour, look) })
+    Some(Chip { is_tossed, ..Chip::new(name, detail, colour, style) })
 }

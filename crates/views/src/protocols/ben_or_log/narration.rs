@@ -1,7 +1,7 @@
 //! Text templates for the step-by-step narration of the randomised log, which runs Ben-Or in each epoch to decide which
 //! nodes' batches of commands to append.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -39,7 +39,7 @@ pub const NARRATION: Narration = Narration {
             ),
         ),
     ],
-    reasons: &[told(
+    reasons: &[narrated(
         rule::TOSS,
         RuleUsage::Beat("{from} toss{es} a coin"),
         "{from} {has} seen no proposal on the batch of {0}. So a coin chooses {its} vote on it for the next round.",

@@ -54,12 +54,12 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
         narration: Narration {
             phrases: &[("Data", BROADCAST)],
             reasons: &[
-                told(
+                narrated(
                     fifo::pseudocode::HOLD_BACK,
                     HOLDS_BACK,
                     "{from} {has} received {0}, message {1} of {2}, but must deliver message {3} first.",
                 ),
-                told(fifo::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
+                narrated(fifo::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
             ],
             ..Narration::NEUTRAL
         },
@@ -73,18 +73,18 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
         narration: Narration {
             phrases: &[("Data", BROADCAST)],
             reasons: &[
-                told(
+                narrated(
                     causal::pseudocode::WAIT_FOR_SENDER,
                     HOLDS_BACK,
                     "{from} {has} received {0}, but must first deliver an earlier message of {3}.",
                 ),
-                told(
+                narrated(
                     causal::pseudocode::WAIT_FOR_CAUSE,
                     HOLDS_BACK,
                     "{from} {has} received {0}. By its vector clock, a message of {3} comes first, and that one is \
                      still missing.",
                 ),
-                told(causal::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
+                narrated(causal::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
             ],
             ..Narration::NEUTRAL
         },

@@ -1,7 +1,7 @@
 //! Text templates for the step-by-step narration of FloodSet, a synchronous consensus protocol in which nodes exchange
 //! their known values for f + 1 rounds.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -20,17 +20,17 @@ pub const NARRATION: Narration = Narration {
         ),
     )],
     reasons: &[
-        told(
+        narrated(
             rule::LATE,
             RuleUsage::Beat("a message comes too late"),
             "{from} ignore{s} the set that {1} sent in round {0}, because that round is over.",
         ),
-        told(
+        narrated(
             rule::DECIDE,
             RuleUsage::Delivery,
             "{it} know{s} {1}, and take{s} the first of these in an order that all nodes share",
         ),
-        told(rule::DECIDE, RuleUsage::Note, "first in its set"),
+        narrated(rule::DECIDE, RuleUsage::Note, "first in its set"),
     ],
     decision: Some("After the last round, {each} takes the first of the values that it knows."),
     premise: Some(

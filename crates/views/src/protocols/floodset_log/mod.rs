@@ -90,9 +90,9 @@ fn node_progress(world: &World, node: NodeId) -> Option<Work> {
         let notes = ["has crashed before, and takes no part", "takes no part"].map(str::to_owned).into();
         return Some(Work::new(Vec::new(), notes));
     }
-    let chip = |command: &Command, detail, look| {
+    let chip = |command: &Command, detail, style| {
         let (name, colour) = names.of(*command);
-        Chip::new(&*name, detail, colour, look)
+        Chip::new(&*name, detail, colour, style)
     };
     let flooded = state.flooded().iter().map(|command| chip(command, "", EntryStyle::Waiting));
     let unflooded = state.pending().iter().filter(|command| !state.flooded().contains(command));

@@ -1,7 +1,7 @@
 //! Text templates for the step-by-step narration of the FloodSet log, whose nodes exchange their known commands for
 //! f + 1 synchronous rounds per epoch.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -19,7 +19,7 @@ pub const NARRATION: Narration = Narration {
             "flood{s} {what}",
         ),
     )],
-    reasons: &[told(
+    reasons: &[narrated(
         rule::LATE,
         RuleUsage::Beat("a message comes too late"),
         "{from} ignore{s} the set that {1} sent in round {0} of epoch {2}, because that round is over.",

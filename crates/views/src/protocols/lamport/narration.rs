@@ -1,7 +1,7 @@
 //! Text templates for the step-by-step narration of Lamport's total-order broadcast, which orders messages by logical
 //! timestamp.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -20,26 +20,26 @@ pub const NARRATION: Narration = Narration {
         ),
     )],
     reasons: &[
-        told(rule::ACKNOWLEDGE, RuleUsage::Addition, "send{s} the timestamp {1}"),
-        told(
+        narrated(rule::ACKNOWLEDGE, RuleUsage::Addition, "send{s} the timestamp {1}"),
+        narrated(
             rule::DELIVER,
             RuleUsage::Delivery,
             "that message is now first in the queue, and every other node has sent a timestamp of at least {1}",
         ),
-        told(rule::DELIVER, RuleUsage::Note, "heard t ≥ {1} from all"),
-        told(
+        narrated(rule::DELIVER, RuleUsage::Note, "heard t ≥ {1} from all"),
+        narrated(
             rule::TIE,
             RuleUsage::Beat("two timestamps are equal"),
             "{from} {has} {0} and {1}, both with the timestamp {2}. {0} comes first, because its sender {3} has the \
              lower number.",
         ),
-        told(
+        narrated(
             rule::TIE_BY_ARRIVAL,
             RuleUsage::Beat("two timestamps are equal"),
             "{from} {has} {0} and {1}, both with the timestamp {2}. Without a rule for ties, {0} stays first because \
              it came first.",
         ),
-        told(
+        narrated(
             rule::OVERTAKE,
             RuleUsage::Beat("a message overtakes another"),
             "{from} process{es} message {0} of {1}, although message {2} of {1} has not arrived.",

@@ -132,7 +132,7 @@ impl<'a> LogsBuilder<'a> {
         let cell = |(index, is_disputed): (&u64, &bool)| self.cell(log, *index, *is_disputed);
         let cells: Vec<Option<Cell>> = columns.iter().zip(disputed).map(cell).collect();
         let shows_committed =
-            cells.iter().flatten().any(|cell| cell.position <= committed && cell.look >= EntryStyle::Unheard);
+            cells.iter().flatten().any(|cell| cell.position <= committed && cell.style >= EntryStyle::Unheard);
         let last_committed =
             if shows_committed { None } else { self.last_committed_command(log, committed.min(first_recent - 1)) };
         List {
@@ -160,7 +160,7 @@ impl<'a> LogsBuilder<'a> {
         let mut cell = Cell::new(index, entry, status, &self.names);
         // An entry is struck through once its side has the entry that will replace it.
         if status == EntryStatus::Superseded && index <= committed && self.is_safe && !self.byzantine.contains(log.id) {
-            cell.look = EntryStyle::Replaced;
+            cell.style = EntryStyle::Replaced;
         }
         cell.numbered =
             self.world.scenario().network.scheduler == Scheduler::Manual && !self.cluster.epoch_word.is_empty();

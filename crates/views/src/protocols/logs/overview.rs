@@ -170,6 +170,6 @@ impl Overview {
 
     /// Returns whether an entry meets the commit condition although no node knows that yet.
     pub fn is_only_chosen(&self, cell: &Cell) -> bool {
-        cell.look == EntryStyle::Unheard && cell.position > self.committed
+        cell.style == EntryStyle::Unheard && cell.position > self.committed
     }
 }

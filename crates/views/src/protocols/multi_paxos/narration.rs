@@ -1,6 +1,6 @@
 //! Text templates for the step-by-step narration of Multi-Paxos.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -11,20 +11,20 @@ use consensus_engine::protocols::multi_paxos::pseudocode as rule;
 pub const NARRATION: Narration = Narration {
     phrases: &[("Prepare", PREPARE), ("Accept", Phrase { reply: "accept{s} {what}", ..LOG })],
     reasons: &[
-        told(rule::REFUSE_PREPARE, RuleUsage::Refusal, HIGHER_BALLOT),
-        told(rule::REFUSE_LEADER, RuleUsage::Refusal, HIGHER_BALLOT),
-        told(rule::GIVE_UP, RuleUsage::StepDown, "it has heard of the higher ballot {1}"),
-        told(
+        narrated(rule::REFUSE_PREPARE, RuleUsage::Rejection, HIGHER_BALLOT),
+        narrated(rule::REFUSE_LEADER, RuleUsage::Rejection, HIGHER_BALLOT),
+        narrated(rule::GIVE_UP, RuleUsage::StepDown, "it has heard of the higher ballot {1}"),
+        narrated(
             rule::QUORUM_SILENT,
             RuleUsage::StepDown,
             "no quorum has answered it in time (a rule that is not in the papers)",
         ),
-        told(
+        narrated(
             rule::FILL_GAP,
             RuleUsage::Remark,
             "The promises that it has received report no command for slot {0}, so that slot gets a no-op.",
         ),
-        told(
+        narrated(
             rule::PROPOSE_AGAIN,
             RuleUsage::Remark,
             "It proposes the reported values again, beginning with the one for slot {0} from ballot {2}.",

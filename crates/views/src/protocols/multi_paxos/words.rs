@@ -29,7 +29,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
             Speech::by(LEADER, format!("tells {to} to accept {} for slot {slot} in ballot {ballot}", sent.commands()))
         }
         Accepted { slot, .. } => {
-            let command = sent.places.stored.command;
+            let command = sent.references.stored.command;
             let name = command.map_or("the proposal".to_owned(), |command| facts::name(sent.world, command));
             Speech::new(format!("tells {to} that it has accepted {name} for slot {slot} in ballot {ballot}"))
         }

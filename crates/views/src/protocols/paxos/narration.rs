@@ -1,6 +1,6 @@
 //! Text templates for the step-by-step narration of single-decree Paxos.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -22,27 +22,27 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        told(rule::REFUSE_PREPARE, RuleUsage::Refusal, HIGHER_BALLOT),
-        told(rule::REFUSE_ACCEPT, RuleUsage::Refusal, HIGHER_BALLOT),
-        told(rule::REFUSE_ACCEPT, RuleUsage::Note, "Accept {0} is too late"),
-        told(rule::REPORT_ACCEPTED, RuleUsage::Addition, "report{s} {0} from ballot {1}"),
-        told(
+        narrated(rule::REFUSE_PREPARE, RuleUsage::Rejection, HIGHER_BALLOT),
+        narrated(rule::REFUSE_ACCEPT, RuleUsage::Rejection, HIGHER_BALLOT),
+        narrated(rule::REFUSE_ACCEPT, RuleUsage::Note, "Accept {0} is too late"),
+        narrated(rule::REPORT_ACCEPTED, RuleUsage::Addition, "report{s} {0} from ballot {1}"),
+        narrated(
             rule::ADOPT_VALUE,
             RuleUsage::Remark,
             "It wanted {1}, but a promise reports {0}, which may have been chosen.",
         ),
-        told(
+        narrated(
             rule::KEEP_REPORTED_VALUE,
             RuleUsage::Remark,
             "That value has the highest ballot, {1}, among those that the promises report.",
         ),
-        told(
+        narrated(
             rule::OWN_VALUE,
             RuleUsage::Remark,
             "The promises that it has received report no value, so it is free to propose its own.",
         ),
-        told(rule::DECIDE, RuleUsage::Delivery, "{it} {has} heard that {1} accepted it in ballot {2}"),
-        told(rule::LEARN_DECISION, RuleUsage::Delivery, "{1} has told {them} the decision"),
+        narrated(rule::DECIDE, RuleUsage::Delivery, "{it} {has} heard that {1} accepted it in ballot {2}"),
+        narrated(rule::LEARN_DECISION, RuleUsage::Delivery, "{1} has told {them} the decision"),
     ],
     preemption: Some(rule::REFUSE_ACCEPT.0),
     decision: Some("{each} has heard that a quorum accepted it, or has been told the decision."),

@@ -90,7 +90,7 @@ fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum.number()) {
         ("view", Some(view)) => format!("Its view is {view}."),
         ("executed", Some(0)) => "It has executed nothing.".to_owned(),
-        ("executed", Some(number)) => format!("It has executed the commands up to {}.", node.place(number)),
+        ("executed", Some(number)) => format!("It has executed the commands up to {}.", node.describe_index(number)),
         _ => return None,
     })
 }

@@ -1,6 +1,6 @@
 //! Text templates for the step-by-step narration of PBFT (Practical Byzantine Fault Tolerance).
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -46,15 +46,15 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        told(rule::LEAVE, RuleUsage::StepDown, "it changes to view {0}"),
-        told(
+        narrated(rule::LEAVE, RuleUsage::StepDown, "it changes to view {0}"),
+        narrated(
             rule::REPEAT_PREPARED,
             RuleUsage::Remark,
             "A VIEW-CHANGE reports {0} as prepared in view {2}, so it keeps number {1}.",
         ),
-        told(rule::PREPARED, RuleUsage::Note, "prepared"),
-        told(rule::JOIN, RuleUsage::Note, "{1} ask, so it joins"),
-        told(rule::ANNOUNCE, RuleUsage::Remark, "It begins the view with the VIEW-CHANGE messages of {1}."),
+        narrated(rule::PREPARED, RuleUsage::Note, "prepared"),
+        narrated(rule::JOIN, RuleUsage::Note, "{1} ask, so it joins"),
+        narrated(rule::ANNOUNCE, RuleUsage::Remark, "It begins the view with the VIEW-CHANGE messages of {1}."),
     ],
     commit_rules: &[CommitRule {
         rule: rule::COMMITTED.0,

@@ -46,7 +46,7 @@ pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
         votes: ["PREPARE", "COMMIT"],
         has_chips: false,
         nodes: run::nodes(world).map(node_progress).collect(),
-        second_faces: byzantine.iter().filter_map(second_twin_progress).collect(),
+        second_twins: byzantine.iter().filter_map(second_twin_progress).collect(),
     })
 }
 

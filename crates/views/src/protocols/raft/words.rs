@@ -33,7 +33,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
             Speech::by(LEADER, format!("tells {to} to begin its log with {}", sent.commands()))
         }
         AppendEntries { .. } => {
-            let previous = sent.places.previous.words(sent.world);
+            let previous = sent.references.previous.words(sent.world);
             Speech::by(LEADER, format!("tells {to} to append {} after {previous}", sent.commands()))
         }
         AppendEntriesResponse { success: true, .. } if sent.contents.purpose == Purpose::Stored => {

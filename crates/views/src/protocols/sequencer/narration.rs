@@ -1,7 +1,7 @@
 //! Text templates for the step-by-step narration of total-order broadcast with a fixed sequencer, a node that numbers
 //! all messages.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -32,12 +32,12 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        told(
+        narrated(
             rule::HOLD_BACK,
             HOLDS_BACK,
             "{from} {has} received {0} as number {1}, but must deliver number {2} first.",
         ),
-        told(rule::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
+        narrated(rule::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
     ],
     ..Narration::NEUTRAL
 };

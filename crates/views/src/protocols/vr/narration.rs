@@ -1,6 +1,6 @@
 //! Text templates for the step-by-step narration of Viewstamped Replication.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -40,13 +40,13 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        told(
+        narrated(
             rule::PRIMARY_STALLED,
             RuleUsage::StepDown,
             "it has been unable to commit for {1} ms (a rule that is not in the paper)",
         ),
-        told(rule::START_VIEW_CHANGE, RuleUsage::StepDown, "it changes to view {1}"),
-        told(rule::START_VIEW, RuleUsage::Remark, "The view starts with the log of {1}."),
+        narrated(rule::START_VIEW_CHANGE, RuleUsage::StepDown, "it changes to view {1}"),
+        narrated(rule::START_VIEW, RuleUsage::Remark, "The view starts with the log of {1}."),
     ],
     commit_rules: &[CommitRule {
         rule: rule::MAJORITY_PREPARED.0,

@@ -1,6 +1,6 @@
 //! Text templates for the step-by-step narration of Zab, ZooKeeper's atomic broadcast.
 //!
-//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! `phrase` gives a message kind its role, title, sentence and reply text. `narrated` attaches an explanation to a rule of
 //! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
@@ -47,30 +47,34 @@ pub const NARRATION: Narration = Narration {
         ("PROPOSE", LOG),
     ],
     reasons: &[
-        told(rule::PROMISED_ELSEWHERE, RuleUsage::Refusal, "{it} {has} promised epoch {0} to {1 or itself}"),
-        told(rule::QUORUM_SILENT, RuleUsage::StepDown, NO_QUORUM),
-        told(
+        narrated(rule::PROMISED_ELSEWHERE, RuleUsage::Rejection, "{it} {has} promised epoch {0} to {1 or itself}"),
+        narrated(rule::QUORUM_SILENT, RuleUsage::StepDown, NO_QUORUM),
+        narrated(
             rule::LATER_PROMISE,
             RuleUsage::StepDown,
             "{0} has promised the later epoch {1} (a rule that is not in the paper)",
         ),
-        told(rule::ELECTED, RuleUsage::Remark, "A quorum now votes for {2}."),
-        told(rule::LEADER_EXISTS, RuleUsage::Remark, "{0} has announced that it has won an election."),
-        told(rule::CHOOSE_HISTORY, RuleUsage::Remark, "That history comes from {0}."),
-        told(
+        narrated(rule::ELECTED, RuleUsage::Remark, "A quorum now votes for {2}."),
+        narrated(rule::LEADER_EXISTS, RuleUsage::Remark, "{0} has announced that it has won an election."),
+        narrated(rule::CHOOSE_HISTORY, RuleUsage::Remark, "That history comes from {0}."),
+        narrated(
             rule::GIVE_UP_VOTE,
             RuleUsage::VoteChange,
             "{0} did not win in time, so {from} began a new round of voting",
         ),
-        told(
+        narrated(
             rule::LEADER_SILENT,
             RuleUsage::VoteChange,
             "then heard nothing from the node that {it} followed, and began a new round of voting",
         ),
-        told(rule::LEADER_LOOKING, RuleUsage::VoteChange, "{0} gave up leading, so {from} began a new round of voting"),
-        told(rule::START, RuleUsage::VoteChange, "then restarted"),
-        told(rule::LOOK, RuleUsage::VoteChange, "a new round of voting began, in which earlier votes do not count"),
-        told(rule::BETTER_VOTE, RuleUsage::VoteChange, "then heard of a better candidate"),
+        narrated(
+            rule::LEADER_LOOKING,
+            RuleUsage::VoteChange,
+            "{0} gave up leading, so {from} began a new round of voting",
+        ),
+        narrated(rule::START, RuleUsage::VoteChange, "then restarted"),
+        narrated(rule::LOOK, RuleUsage::VoteChange, "a new round of voting began, in which earlier votes do not count"),
+        narrated(rule::BETTER_VOTE, RuleUsage::VoteChange, "then heard of a better candidate"),
     ],
     commit_rules: &[
         CommitRule {

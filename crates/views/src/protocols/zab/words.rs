@@ -50,9 +50,11 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
         Body::Propose { txn } => {
             Speech::new(format!("proposes {} to {to} as transaction {}", sent.commands(), txn.zxid))
         }
-        Body::Ack { zxid } => from_follower(format!("acknowledges {} to {to}", transaction(zxid, sent.places.stored))),
+        Body::Ack { zxid } => {
+            from_follower(format!("acknowledges {} to {to}", transaction(zxid, sent.references.stored)))
+        }
         Body::Commit { zxid } => {
-            Speech::new(format!("tells {to} that {} is committed", transaction(zxid, sent.places.committed)))
+            Speech::new(format!("tells {to} that {} is committed", transaction(zxid, sent.references.committed)))
         }
         Body::Ping => Speech::new(format!("sends {to} a heartbeat")),
         Body::Pong => from_follower(format!("acknowledges a heartbeat from {to}")),

@@ -181,7 +181,7 @@ pub fn Annotations(props: &AnnotationsProps) -> Html {
         if marks.iter().any(|mark| mark.at == interval.from && mark.kind == MarkKind::Cut) {
             continue;
         }
-        let text = words::stretch(interval.kind);
+        let text = words::disruption(interval.kind);
         let max_left = (axis.width - axis.text_width(text)).floor();
         let left = axis.x(interval.from).min(max_left).max(0.0);
         elements.extend(labels.try_add(left, text, Some("network")));

@@ -1,7 +1,7 @@
 //! Executes the commands of a transcript test. Each action appends a step to a scenario, which is then rerun from the
 //! start. Runs are deterministic, so the earlier events repeat, and only the new ones are printed.
 
-use super::look;
+use super::queries;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::{Session, describe_milestone};
@@ -57,7 +57,7 @@ impl Engine {
         let mut arguments = command.split_whitespace();
         let verb = arguments.next().unwrap_or_default();
         let arguments: Vec<&str> = arguments.collect();
-        if let Some(answer) = look::query(&self.session, verb, &arguments) {
+        if let Some(answer) = queries::query(&self.session, verb, &arguments) {
             return answer;
         }
         match verb {
@@ -93,7 +93,7 @@ impl Engine {
         let reported_events = self.reported_events;
         let mut answer = String::new();
         self.run(&mut answer);
-        if let Some(EndReason::Refused(error)) = self.session.world().ended()
+        if let Some(EndReason::Rejected(error)) = self.session.world().ended()
             && error.starts_with(&format!("script[{last}]"))
             && !steps.is_empty()
         {
@@ -124,13 +124,13 @@ impl Engine {
         for event in before.events..now.events {
             let line = self.session.line(event).unwrap_or_default();
             // With automatic delivery, print only elections and faults.
-            if !line.ends_with("disk has written") && (self.manual || look::is_election_or_fault(world, event)) {
-                let time = if self.manual { String::new() } else { look::time(world, event) };
+            if !line.ends_with("disk has written") && (self.manual || queries::is_election_or_fault(world, event)) {
+                let time = if self.manual { String::new() } else { queries::time(world, event) };
                 writeln!(answer, "{time}{line}").unwrap();
             }
         }
         if self.manual {
-            answer.push_str(&look::sent_messages(world, before.messages));
+            answer.push_str(&queries::sent_messages(world, before.messages));
         }
         for (node, from) in NodeId::all(before.delivered.len()).zip(&before.delivered) {
             let delivered = &world.application(node).delivered;

@@ -12,7 +12,7 @@
 //! ```
 
 mod engine;
-mod look;
+mod queries;
 
 use engine::Engine;
 use std::path::{Path, PathBuf};

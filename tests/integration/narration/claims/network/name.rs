@@ -193,7 +193,7 @@ fn a_cut_after_gst_moves_gst_to_its_end() {
     assert!(said.starts_with("A link was cut, so 3.20 s was not GST."), "{said}");
     assert_eq!(header(&session).0, "partially synchronous, before GST.");
     let cut = view(&mut session);
-    assert_eq!((cut.story.gst, cut.story.stretches.len(), cut.properties.broken.len()), (None, 2, 1));
+    assert_eq!((cut.story.gst, cut.story.disruptions.len(), cut.properties.broken.len()), (None, 2, 1));
 
     session.advance(5_000_000);
     assert!(session.perform(Verb::Heal));

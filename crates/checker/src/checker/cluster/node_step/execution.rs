@@ -224,7 +224,7 @@ impl<'a> StepExecution<'a> {
         let log_up_to = |last| self.log_prefix(handlers, state, last);
         let event = match fact {
             // A Byzantine node (one that `lies`) may claim any epoch, so only honest leaders are recorded.
-            Fact::Leads { epoch } if !handlers.lies(self.member.node) => {
+            Fact::Leads { epoch } if !handlers.is_byzantine(self.member.node) => {
                 let last = handlers.summary(state).last;
                 let log = if recorded.leader_logs { log_up_to(last) } else { Vec::new() };
                 HistoryEvent::Leads { epoch, log }

@@ -147,7 +147,7 @@ fn past_elections(snapshot: &HistorySnapshot) -> Vec<Election> {
 /// Returns the elections of honest nodes that still wait for a disk write.
 fn pending_elections(cache: &TransitionCache, world: &World, members: &[u32]) -> Vec<Election> {
     let mut elections = Vec::new();
-    for node in NodeId::all(members.len()).filter(|node| !cache.handlers.lies(*node)) {
+    for node in NodeId::all(members.len()).filter(|node| !cache.handlers.is_byzantine(*node)) {
         for effect in world.outbox(node) {
             let Effect::Observe(Fact::Leads { epoch }) = *effect else { continue };
             let mut log = match cache.member(members[node.index()]).state {

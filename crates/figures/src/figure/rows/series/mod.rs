@@ -21,11 +21,11 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_narration::beats::{Beat, BeatMessage, Fate};
 use consensus_stage::inboxes::Inboxes;
-use consensus_stage::layout::{Board, Content, Flow, NAMED, Places, Room};
+use consensus_stage::layout::{Arrangement, Board, Content, Flow, NAMED, Room};
 use consensus_stage::scene::Scene;
 use consensus_stage::traffic::{FrameState, Traffic};
 use consensus_stage::words as stage;
-use consensus_views::protocols::faces::side_note;
+use consensus_views::protocols::twins::side_note;
 use consensus_views::text::BODY;
 
 const MIN_GUTTER: i32 = 120;
@@ -88,7 +88,7 @@ impl Still {
         }
         // Inboxes would be illegible on a slide, so the notes list their messages instead.
         traffic.inboxes = Inboxes::default();
-        traffic.inboxes.told = beat.is_some();
+        traffic.inboxes.is_narrated = beat.is_some();
         Still { world: world.clone(), remark, sheet, rows, traffic, column_indices: Vec::new() }
     }
 
@@ -116,7 +116,7 @@ impl Still {
             sentences.push(words::BETWEEN_SIDES.to_owned());
         }
         for (index, side) in cluster.sides.iter().enumerate() {
-            let note = side_note(cluster, self.rows.faces.as_ref(), side, problem);
+            let note = side_note(cluster, self.rows.twins.as_ref(), side, problem);
             let Some((title, text)) = note.map(|note| note.label(cluster)) else {
                 continue;
             };
@@ -207,9 +207,9 @@ impl Series {
         let rows = &still.rows;
         let problem = still.world.scenario().protocol.problem;
         let mut content = Content::new(&rows.cluster, &rows.logs, &rows.picture, problem, still.traffic.inboxes());
-        content.faces = rows.faces.as_ref();
-        let places = Places { order: &self.order, gutter: self.gutter.into(), row: row_height.into() };
-        let board = Board::fixed(&content, Room::new(slide::WIDTH.into(), 0.0, BODY.0.into()), &places);
+        content.twins = rows.twins.as_ref();
+        let arrangement = Arrangement { order: &self.order, gutter: self.gutter.into(), row: row_height.into() };
+        let board = Board::fixed(&content, Room::new(slide::WIDTH.into(), 0.0, BODY.0.into()), &arrangement);
         let bottom = board.height as i32;
         let half_cell = half_cell_height(row_height, self.has_links());
 
@@ -258,7 +258,7 @@ impl Series {
         if nodes.len() >= board.rows.len() {
             return;
         }
-        let rows = board.rows.iter().chain(&board.second_faces);
+        let rows = board.rows.iter().chain(&board.second_twins);
         for row in rows.filter(|row| nodes.contains(row.node)) {
             let corner = (self.gutter - 2, row.area.y as i32 + 1);
             let height = row.area.height as i32 - 2;

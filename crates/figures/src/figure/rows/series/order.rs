@@ -6,21 +6,21 @@ use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_views::state::cluster::Side;
 
 /// Returns the node and the twin (0 or 1) of each row. A node that is Byzantine at any moment runs as two twins
-/// (`faces`), and gets a row for each.
+/// (`twins`), and gets a row for each.
 pub fn of<'a>(moments: impl Iterator<Item = &'a Rows>) -> Vec<(NodeId, usize)> {
     let mut count = 0;
     let mut byzantine = NodeSet::default();
     let mut partitions: Vec<Vec<NodeSet>> = Vec::new();
     let mut audiences = None;
-    for Rows { cluster, faces, .. } in moments {
+    for Rows { cluster, twins, .. } in moments {
         count = cluster.nodes.len();
         let sides = cluster.sides.iter().map(|side| side.nodes).collect();
         if cluster.divided() && !partitions.contains(&sides) {
             partitions.push(sides);
         }
-        if let Some(faces) = faces {
-            byzantine = byzantine.union(faces.liars);
-            audiences.get_or_insert([faces.audiences[0], faces.liars, faces.audiences[1]]);
+        if let Some(twins) = twins {
+            byzantine = byzantine.union(twins.byzantine);
+            audiences.get_or_insert([twins.audiences[0], twins.byzantine, twins.audiences[1]]);
         }
     }
     // Sort by the side in each partition. Then put the Byzantine nodes between their audiences, the two groups to which

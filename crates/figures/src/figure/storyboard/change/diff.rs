@@ -26,7 +26,7 @@ pub fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     let mut changes = Vec::new();
     let newly_byzantine = world.byzantine_nodes().difference(before.world.byzantine_nodes());
     if !newly_byzantine.is_empty() {
-        changes.push(Change::Lie(newly_byzantine));
+        changes.push(Change::Equivocate(newly_byzantine));
     }
 
     let has_leaders = matches!(after.picture, Picture::Lists) && !world.scenario().protocol.is_leaderless_log();

@@ -36,7 +36,7 @@ pub enum Change {
     /// The network was partitioned into these sides, the largest first.
     Partitioned(Vec<NodeSet>),
     /// The nodes have become Byzantine.
-    Lie(NodeSet),
+    Equivocate(NodeSet),
     /// The node has become the leader of the epoch.
     Leads { node: NodeId, epoch: u64 },
     /// The nodes have led, have had no fault since, and no longer lead.
@@ -125,7 +125,7 @@ fn push_or_merge(changes: &mut Vec<Change>, change: Change) {
     // leader.
     let is_unordered = matches!(change, Change::NoWinner(_) | Change::Committed(_) | Change::Lose { .. });
     let is_turning_point = |earlier: &Change| {
-        matches!(earlier, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_) | Change::Leads { .. })
+        matches!(earlier, Change::Faults(_) | Change::Partitioned(_) | Change::Equivocate(_) | Change::Leads { .. })
     };
     let merge_window =
         if is_unordered { changes.iter().rev().take_while(|earlier| !is_turning_point(earlier)).count() } else { 1 };

@@ -52,7 +52,7 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
             [_, smaller] => format!("{} {} cut off from the rest", english::nodes(smaller), are(smaller)),
             _ => format!("the network splits into {} sides", number(sides.len())),
         },
-        Change::Lie(nodes) => with_verb(nodes, ["turns Byzantine", "turn Byzantine"]),
+        Change::Equivocate(nodes) => with_verb(nodes, ["turns Byzantine", "turn Byzantine"]),
         Change::Leads { node, .. } if cluster.epoch_word.is_empty() => {
             format!("{node} becomes {}", protocol.leader_word())
         }
@@ -156,9 +156,7 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
         Change::Gain { nodes, values: gained } => describe_gain(*nodes, gained, snapshot),
         Change::Decide { nodes, value } => format!("{} {}", with_verb(nodes, ["decides", "decide"]), name(value)),
         Change::Violated(property) => match BrokenGuarantee::of(world).and_then(|broken| broken.disagreement) {
-            Some(Disagreement { place: index, sides: [(one, first), (other, second)], .. })
-                if *picture == Picture::Lists =>
-            {
+            Some(Disagreement { index, sides: [(one, first), (other, second)], .. }) if *picture == Picture::Lists => {
                 format!(
                     "{one} has committed {} as entry\u{a0}{index}, but {other} has committed {}",
                     quoted(&first),

@@ -28,7 +28,7 @@ pub fn notes(storyboard: &Storyboard) -> Vec<String> {
 fn violation_note(Snapshot { world, .. }: &Snapshot) -> Option<String> {
     let broken = BrokenGuarantee::of(world)?;
     let caveat = match broken.outside {
-        _ if world.too_many_liars().is_some() => {
+        _ if world.too_many_byzantine().is_some() => {
             " The protocol does not tolerate this many Byzantine nodes.".to_owned()
         }
         Some(assumption) => format!(" The run is outside the protocol’s model: {}.", breach(assumption)),

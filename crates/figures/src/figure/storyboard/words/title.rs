@@ -21,7 +21,7 @@ pub fn title_of_run(storyboard: &Storyboard) -> String {
     let mut faults: IndexMap<[&str; 2], usize> = IndexMap::new();
     for change in storyboard.panels.iter().flat_map(|panel| &panel.changes) {
         let (noun, times) = match change {
-            Change::Lie(nodes) => (["a Byzantine node", "Byzantine nodes"], nodes.len()),
+            Change::Equivocate(nodes) => (["a Byzantine node", "Byzantine nodes"], nodes.len()),
             Change::Partitioned(_) => (["a partition", "partitions"], 1),
             Change::Faults(events) => match events[0].kind {
                 EventKind::Crash => (["a crash", "crashes"], events.len()),
@@ -88,7 +88,7 @@ fn title_text(storyboard: &Storyboard, index: usize) -> String {
 }
 
 fn is_fault(change: &Change) -> bool {
-    matches!(change, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_))
+    matches!(change, Change::Faults(_) | Change::Partitioned(_) | Change::Equivocate(_))
 }
 
 /// Summarises a snapshot in a few words. A disagreement takes precedence, then a decision, then a stall.

@@ -41,7 +41,7 @@ pub(super) fn attempt(challenge: &Challenge, seed: u64) -> Option<Session> {
         }
         let verb = pick(&challenge.allow, &mut random)?;
         let action = random_action(verb, session.world(), &mut random);
-        if let Some(action) = action.filter(|action| challenge.refuses(action, session.interventions()).is_none()) {
+        if let Some(action) = action.filter(|action| challenge.rejection(action, session.interventions()).is_none()) {
             session.act(action);
         }
     }

@@ -134,8 +134,8 @@ pub(crate) fn check_texts(draft: &Draft) -> Result<(), ChallengeError> {
         if chars == 0 {
             return Err(ChallengeError::EmptyText { label: field.label });
         }
-        if chars > field.most {
-            return Err(ChallengeError::TextTooLong { label: field.label, chars, max_chars: field.most });
+        if chars > field.max {
+            return Err(ChallengeError::TextTooLong { label: field.label, chars, max_chars: field.max });
         }
     }
     let labels = unchecked_texts(draft);

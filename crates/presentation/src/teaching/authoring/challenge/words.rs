@@ -27,7 +27,7 @@ pub const OWN_GOAL: &str = "As in the file: ";
 pub const NUMBER: &str = "at least";
 pub const SECONDS: &str = "seconds";
 pub const MOVES: &str = "Students may";
-pub const MOST_MOVES: &str = "Maximum number of moves (empty for no limit)";
+pub const MAX_MOVES: &str = "Maximum number of moves (empty for no limit)";
 pub const SOLUTION: &str = "Your solution";
 pub const TAKEOVER: &str = "Students take over";
 pub const PLAY_AGAIN: &str = "Change it on the stage";
@@ -64,15 +64,15 @@ pub struct Text {
     pub field: &'static str,
     pub label: &'static str,
     /// The maximum number of characters.
-    pub most: usize,
+    pub max: usize,
 }
 
 pub const TEXTS: [Text; 3] = [
-    Text { field: "title", label: "Title", most: 60 },
-    Text { field: "mission", label: "Task", most: 300 },
-    Text { field: "after", label: "What it shows (the students’ copy leaves this out)", most: 400 },
+    Text { field: "title", label: "Title", max: 60 },
+    Text { field: "mission", label: "Task", max: 300 },
+    Text { field: "after", label: "What it shows (the students’ copy leaves this out)", max: 400 },
 ];
-pub const HINT: Text = Text { field: "hints", label: "Hint", most: 300 };
+pub const HINT: Text = Text { field: "hints", label: "Hint", max: 300 };
 
 pub fn hint(number: usize, exists: bool) -> String {
     format!("Hint {}{}", number + 1, if exists { "" } else { " (optional)" })
@@ -264,7 +264,7 @@ pub(super) fn default_texts(goal: &Goal, scenario: &Scenario, file: &ChallengeFi
     let moves: Vec<String> =
         GROUPS.iter().filter(|group| group.is_in(file)).map(|group| group.words.to_owned()).collect();
     let with_moves = format!("{task}. You may {}.", english::joined(&moves));
-    let [max_title_chars, max_task_chars, max_closing_chars] = TEXTS.map(|field| field.most);
+    let [max_title_chars, max_task_chars, max_closing_chars] = TEXTS.map(|field| field.max);
     let lists_moves = !moves.is_empty() && with_moves.chars().count() <= max_task_chars;
     let task_text = if lists_moves { with_moves } else { format!("{task}.") };
     let closing_text = format!("{statement}.");

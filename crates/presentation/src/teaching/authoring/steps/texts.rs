@@ -30,8 +30,8 @@ pub struct Field {
     pub label: String,
     /// The JSON pointer to the text in the file.
     pub pointer: String,
-    pub most_characters: usize,
-    pub most_words: Option<usize>,
+    pub max_chars: usize,
+    pub max_words: Option<usize>,
     /// Whether the field may be empty, in which case the file omits it.
     pub optional: bool,
     /// Whether this is a secondary field, whose default text rarely needs editing.
@@ -47,8 +47,8 @@ impl Field {
         Field {
             label: label.into(),
             pointer,
-            most_characters: max_chars,
-            most_words: None,
+            max_chars,
+            max_words: None,
             optional: false,
             detail: false,
             choice: None,
@@ -76,18 +76,14 @@ impl Field {
             return Err(TextError::Empty { label: self.label.clone() });
         }
         let word_count = text.split_whitespace().count();
-        if let Some(max_words) = self.most_words
+        if let Some(max_words) = self.max_words
             && word_count > max_words
         {
             return Err(TextError::TooManyWords { label: self.label.clone(), count: word_count, max: max_words });
         }
         let char_count = text.chars().count();
-        if char_count > self.most_characters {
-            return Err(TextError::TooManyChars {
-                label: self.label.clone(),
-                count: char_count,
-                max: self.most_characters,
-            });
+        if char_count > self.max_chars {
+            return Err(TextError::TooManyChars { label: self.label.clone(), count: char_count, max: self.max_chars });
         }
         let is_choice = self.choice.is_some() && self.pointer.ends_with("/text");
         if is_choice && ["yes", "no"].contains(&text.to_ascii_lowercase().as_str()) {
@@ -110,7 +106,7 @@ pub fn of_step(lesson: &Value, index: usize) -> Vec<Field> {
     let step = steps(lesson).get(index).map(StepFile::read).unwrap_or_default();
     let pointer = |path: &str| format!("/steps/{index}/{path}");
     let body = Field::new(words::TEXT, pointer("text"), MAX_PARAGRAPH_CHARS);
-    let mut fields = vec![Field { most_words: Some(MAX_WORDS), optional: step.links_to_exercises(), ..body }];
+    let mut fields = vec![Field { max_words: Some(MAX_WORDS), optional: step.links_to_exercises(), ..body }];
     if step.ask.is_some() {
         fields.push(Field::new(words::QUESTION, pointer("ask"), MAX_QUESTION_CHARS));
     }

@@ -58,7 +58,7 @@ fn pbft_outlasts_a_lying_primary() {
     for (nodes, model) in (4..=7).flat_map(|nodes| MODELS.map(|model| (nodes, model))) {
         let session = with_byzantine_leader("pbft", nodes, model, 1);
         let world = session.world();
-        assert!(world.monitor().violated().is_none() && world.too_many_liars().is_none(), "{nodes}, {model}");
+        assert!(world.monitor().violated().is_none() && world.too_many_byzantine().is_none(), "{nodes}, {model}");
         let answered = world
             .clients()
             .history()
@@ -70,10 +70,10 @@ fn pbft_outlasts_a_lying_primary() {
 
 #[test]
 fn pbft_forks_when_a_third_of_the_nodes_are_byzantine() {
-    for (nodes, liars) in [(3, 1), (4, 2), (7, 3)] {
+    for (nodes, byzantine) in [(3, 1), (4, 2), (7, 3)] {
         let script = ["x", "y"].map(|value| json!({"at_ms": 0, "do": "propose", "node": 0, "value": value}));
-        let session = run("pbft", nodes, "synchronous", json!({"settings": {"liars": liars}, "script": script}));
-        assert!(has_forked(&session), "{liars} of {nodes}");
+        let session = run("pbft", nodes, "synchronous", json!({"settings": {"liars": byzantine}, "script": script}));
+        assert!(has_forked(&session), "{byzantine} of {nodes}");
         assert_eq!(session.report().assumptions[0].broken, "Fewer than a third of the nodes lie.");
     }
 }
@@ -97,7 +97,7 @@ fn a_byzantine_node_and_a_crash_are_diagnosed_as_the_cause_of_a_stall() {
         json!({"settings": {"liars": 1, "second_face": 0b11000}, "script": [{"at_ms": 0, "do": "crash", "node": 4}]});
     let session = run("pbft", 5, "synchronous", overrides);
     let diagnosis = diagnose(session.world()).unwrap();
-    assert_eq!((diagnosis.kind, diagnosis.nodes), (Cause::Liars, NodeSet::of(NodeId(0))));
+    assert_eq!((diagnosis.kind, diagnosis.nodes), (Cause::Byzantine, NodeSet::of(NodeId(0))));
     assert!(session.world().monitor().violated().is_none());
 }
 
@@ -137,13 +137,13 @@ fn a_view_change_by_a_single_backup_is_not_a_stall() {
 
 #[test]
 fn random_walks_report_no_false_violation_for_byzantine_restarts_or_small_clusters() {
-    for (nodes, liars, sizes) in [(3, 2, 3..=3), (5, 1, 3..=5)] {
-        let scenario = scenario("pbft", nodes, "asynchronous", json!({"settings": {"liars": liars}})).unwrap();
+    for (nodes, byzantine, sizes) in [(3, 2, 3..=3), (5, 1, 3..=5)] {
+        let scenario = scenario("pbft", nodes, "asynchronous", json!({"settings": {"liars": byzantine}})).unwrap();
         let mut plan = Plan::default();
         (plan.walks, plan.nodes) = (300, sizes);
         let mut walks = Walks::new(&scenario, plan).unwrap();
         while !walks.advance(1000).ended {}
-        assert!(!walks.outcome().verdict().contains("violated"), "{liars} of {nodes}");
+        assert!(!walks.outcome().verdict().contains("violated"), "{byzantine} of {nodes}");
     }
 }
 

@@ -25,30 +25,30 @@ pub struct Twins<P> {
 #[derive(Clone, Debug)]
 pub struct Config<C> {
     inner: C,
-    liars: ByzantineConfig,
+    byzantine: ByzantineConfig,
     /// Whether the protocol tolerates this many Byzantine nodes.
     is_tolerated: bool,
 }
 
 /// A message tagged with the twin that sent it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Faced<M> {
+pub struct TwinMessage<M> {
     pub message: M,
     /// The sending twin, 0 or 1.
-    pub face: u8,
+    pub twin: u8,
 }
 
 /// The tag of twin 0 is not hashed, so that the trace matches that of an honest run until a node equivocates.
-impl<M: Hash> Hash for Faced<M> {
+impl<M: Hash> Hash for TwinMessage<M> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.message.hash(hasher);
-        if self.face > 0 {
-            hasher.write_u8(self.face);
+        if self.twin > 0 {
+            hasher.write_u8(self.twin);
         }
     }
 }
 
-impl<M: Message> Message for Faced<M> {
+impl<M: Message> Message for TwinMessage<M> {
     const KINDS: &'static [MessageKind] = M::KINDS;
 
     fn kind(&self) -> u8 {
@@ -63,8 +63,8 @@ impl<M: Message> Message for Faced<M> {
         self.message.data()
     }
 
-    fn face(&self) -> u8 {
-        self.face
+    fn twin(&self) -> u8 {
+        self.twin
     }
 
     fn contents(&self) -> Contents {
@@ -85,33 +85,33 @@ struct Output<P: Protocol> {
 
 impl<P: Protocol> Twins<P> {
     /// Returns the state of a twin, 0 or 1. An honest node has one state.
-    pub fn face(&self, face: u8) -> &P {
-        if face > 0 { self.second.as_ref().unwrap_or(&self.first) } else { &self.first }
+    pub fn twin(&self, twin: u8) -> &P {
+        if twin > 0 { self.second.as_ref().unwrap_or(&self.first) } else { &self.first }
     }
 
     /// Returns the twin that receives a message.
-    fn twin_for_message(&self, liars: &ByzantineConfig, from: NodeId, message: &Faced<P::Message>) -> u8 {
+    fn twin_for_message(&self, byzantine: &ByzantineConfig, from: NodeId, message: &TwinMessage<P::Message>) -> u8 {
         if self.second.is_none() {
             return 0;
         }
-        if liars.nodes.contains(from) { message.face } else { liars.audiences[1].contains(from).into() }
+        if byzantine.nodes.contains(from) { message.twin } else { byzantine.audiences[1].contains(from).into() }
     }
 
     /// Runs a handler on one twin, and forwards its effects.
     fn run(
         &mut self,
-        liars: &ByzantineConfig,
+        byzantine: &ByzantineConfig,
         twin: u8,
         ctx: &mut Context<Self>,
         handler: impl FnOnce(&mut P, &mut Context<P>),
     ) {
         let state = if twin > 0 { self.second.as_mut().unwrap_or(&mut self.first) } else { &mut self.first };
         let ((), output) = capture_output(ctx, |inner| handler(state, inner));
-        self.forward_effects(liars, twin, output, ctx);
+        self.forward_effects(byzantine, twin, output, ctx);
     }
 
     /// Forwards a twin's effects to the node's context, dropping those that an equivocating node suppresses.
-    fn forward_effects(&mut self, liars: &ByzantineConfig, twin: u8, output: Output<P>, ctx: &mut Context<Self>) {
+    fn forward_effects(&mut self, byzantine: &ByzantineConfig, twin: u8, output: Output<P>, ctx: &mut Context<Self>) {
         let Output { effects, mut messages, mut writes } = output;
         let equivocates = self.second.is_some();
         let own = usize::from(twin);
@@ -120,9 +120,9 @@ impl<P: Protocol> Twins<P> {
             match effect {
                 Effect::Persist if twin > 0 => {}
                 Effect::Persist => ctx.persist(writes.pop_front().expect("a write for each effect")),
-                Effect::Send { to, .. } if equivocates && liars.audiences[other].contains(to) => {}
+                Effect::Send { to, .. } if equivocates && byzantine.audiences[other].contains(to) => {}
                 Effect::Send { to, slot, .. } => {
-                    ctx.send(to, Faced { message: messages.remove(slot as usize), face: twin })
+                    ctx.send(to, TwinMessage { message: messages.remove(slot as usize), twin })
                 }
                 Effect::SetTimer { timer, .. } => {
                     self.armed[own] |= 1 << timer;
@@ -165,7 +165,7 @@ fn capture_output<P: Protocol, T>(
 
 impl<P: Protocol> Protocol for Twins<P> {
     type Config = Config<P::Config>;
-    type Message = Faced<P::Message>;
+    type Message = TwinMessage<P::Message>;
     type Timer = P::Timer;
     type Stable = P::Stable;
 
@@ -175,27 +175,27 @@ impl<P: Protocol> Protocol for Twins<P> {
 
     fn configure(setup: &Setup<'_>) -> Result<Self::Config, String> {
         let inner = P::configure(setup)?;
-        let liars = ByzantineConfig::read(setup).map_err(|error| error.to_string())?;
+        let byzantine = ByzantineConfig::read(setup).map_err(|error| error.to_string())?;
         let is_tolerated =
-            P::MODEL.faults == FaultModel::Byzantine && liars.nodes.len() <= liars::tolerable(setup.nodes);
-        Ok(Config { inner, liars, is_tolerated })
+            P::MODEL.faults == FaultModel::Byzantine && byzantine.nodes.len() <= liars::tolerable(setup.nodes);
+        Ok(Config { inner, byzantine, is_tolerated })
     }
 
     fn start(config: &Self::Config, me: NodeId, stable: &P::Stable, ctx: &mut Context<Self>) -> Self {
         let (first, mut output) = capture_output(ctx, |inner| P::start(&config.inner, me, stable, inner));
-        let mut node = Twins { first, second: None, armed: [0; 2], is_byzantine: config.liars.nodes.contains(me) };
-        if node.is_byzantine && config.liars.from_us == 0 {
+        let mut node = Twins { first, second: None, armed: [0; 2], is_byzantine: config.byzantine.nodes.contains(me) };
+        if node.is_byzantine && config.byzantine.from_us == 0 {
             // A Byzantine node delivers nothing, so drop the commands that the first twin replays from its disk.
             output.effects.retain(|effect| !matches!(effect, Effect::Deliver { .. } | Effect::DeliverUnchecked { .. }));
         }
-        node.forward_effects(&config.liars, 0, output, ctx);
-        if config.liars.from_us == 0 {
-            node.begin_to_lie();
+        node.forward_effects(&config.byzantine, 0, output, ctx);
+        if config.byzantine.from_us == 0 {
+            node.turn_byzantine();
         }
         node
     }
 
-    fn begin_to_lie(&mut self) {
+    fn turn_byzantine(&mut self) {
         if self.is_byzantine && self.second.is_none() {
             self.second = Some(self.first.clone());
             self.armed[1] = self.armed[0];
@@ -203,8 +203,10 @@ impl<P: Protocol> Protocol for Twins<P> {
     }
 
     fn on_message(&mut self, config: &Self::Config, from: NodeId, message: Self::Message, ctx: &mut Context<Self>) {
-        let twin = self.twin_for_message(&config.liars, from, &message);
-        self.run(&config.liars, twin, ctx, |state, ctx| state.on_message(&config.inner, from, message.message, ctx));
+        let twin = self.twin_for_message(&config.byzantine, from, &message);
+        self.run(&config.byzantine, twin, ctx, |state, ctx| {
+            state.on_message(&config.inner, from, message.message, ctx)
+        });
     }
 
     fn on_timer(&mut self, config: &Self::Config, timer: P::Timer, ctx: &mut Context<Self>) {
@@ -216,21 +218,21 @@ impl<P: Protocol> Protocol for Twins<P> {
 
         let fire = |state: &mut P, ctx: &mut Context<P>| state.on_timer(&config.inner, timer, ctx);
         if fires_at_first {
-            self.run(&config.liars, 0, ctx, fire);
+            self.run(&config.byzantine, 0, ctx, fire);
         }
         if second_armed {
-            self.run(&config.liars, 1, ctx, fire);
+            self.run(&config.byzantine, 1, ctx, fire);
         }
     }
 
     fn on_request(&mut self, config: &Self::Config, command: Command, ctx: &mut Context<Self>) {
-        self.run(&config.liars, self.twin_for_command(command), ctx, |state, ctx| {
+        self.run(&config.byzantine, self.twin_for_command(command), ctx, |state, ctx| {
             state.on_request(&config.inner, command, ctx)
         });
     }
 
     fn on_read(&mut self, config: &Self::Config, command: Command, ctx: &mut Context<Self>) {
-        self.run(&config.liars, self.twin_for_command(command), ctx, |state, ctx| {
+        self.run(&config.byzantine, self.twin_for_command(command), ctx, |state, ctx| {
             state.on_read(&config.inner, command, ctx)
         });
     }
@@ -309,7 +311,7 @@ impl<P: Inspect> Inspect for Twins<P> {
     }
 
     fn contents_of(&self, message: &Self::Message) -> Contents {
-        self.face(message.face).contents_of(&message.message)
+        self.twin(message.twin).contents_of(&message.message)
     }
 
     fn recovering(&self) -> bool {

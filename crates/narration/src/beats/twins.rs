@@ -13,7 +13,7 @@ pub enum Twin {
 impl Twin {
     /// Returns the copy that sent `message`, or `None` if the sender was honest.
     pub fn of(message: &TraceMessage) -> Option<Twin> {
-        message.face.map(|face| if face == 0 { Twin::First } else { Twin::Second })
+        message.twin.map(|twin| if twin == 0 { Twin::First } else { Twin::Second })
     }
 
     pub fn other(self) -> Twin {

@@ -11,7 +11,7 @@ const REJECTION_PREFIX: &str = "refused: ";
 /// Describes the first rejection since the learner's last intervention, with the reason that the node reported.
 ///
 /// Returns `None` if messages are delivered automatically, because such runs have too many rejections to show.
-pub fn refusal(session: &Session) -> Option<String> {
+pub fn describe(session: &Session) -> Option<String> {
     let current = session.world();
     if !current.network().manual() {
         return None;

@@ -15,8 +15,8 @@ use thiserror::Error;
 pub const TITLE: &str = "Choose who hears each copy";
 pub const NOTE: &str = "A Byzantine node equivocates by running two copies of the protocol. Each honest node hears one copy. The \
                         run goes back to the moment when the node became Byzantine.";
-pub const FACES: [&str; 2] = ["Copy 1", "Copy 2"];
-pub const ONE_FACE: &str = "At least one node must hear copy 2.";
+pub const TWINS: [&str; 2] = ["Copy 1", "Copy 2"];
+pub const ONLY_ONE_TWIN: &str = "At least one node must hear copy 2.";
 pub const APPLY: &str = "Equivocate like this";
 pub const STOP: &str = "Make it honest";
 
@@ -30,7 +30,7 @@ pub struct NoLeaderError {
 }
 
 /// Returns the label of the button that makes the leader Byzantine.
-pub fn make_lie(protocol: &ProtocolInfo) -> String {
+pub fn make_byzantine(protocol: &ProtocolInfo) -> String {
     format!("Make the {} lie (Byzantine fault)", protocol.leader_word())
 }
 
@@ -45,7 +45,7 @@ pub fn are_possible(scenario: &Scenario) -> bool {
 }
 
 /// Returns a recording of the run so far, in which the leader turns Byzantine within a millisecond.
-pub fn with_lying_leader(session: &Session) -> Result<Recording, NoLeaderError> {
+pub fn with_byzantine_leader(session: &Session) -> Result<Recording, NoLeaderError> {
     let world = session.world();
     let leader = world.node_named(LEADER, NodeState::Up).ok().filter(|node| world.leadership(*node).is_some());
     let leader = leader.ok_or(NoLeaderError { role: world.scenario().protocol.leader_word() })?;

@@ -1,5 +1,5 @@
 //! Tests the errors for invalid scenario files. Each error names the field's path and the expected value. Errors in the
-//! script are tested in `script_refusals.rs`.
+//! script are tested in `script_rejections.rs`.
 
 use consensus_protocols::protocol::SettingKind;
 use consensus_protocols::protocols::registry;

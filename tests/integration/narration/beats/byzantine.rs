@@ -24,22 +24,29 @@ const TWINS: [&str; 2] = ["first", "second"];
 pub fn check(witness: &Witness, beat: &Beat) -> Checked {
     let world = &witness.worlds[beat.events.end as usize];
     let audiences = world.byzantine_config().audiences;
-    for (liar, twin) in world.byzantine_config().nodes.iter().flat_map(|liar| [(liar, 0), (liar, 1)]) {
-        if beat.sentence.contains(&format!("{liar}’s {} copy", TWINS[twin])) {
-            ensure!(world.byzantine_nodes().contains(liar));
+    for (byzantine_node, twin) in
+        world.byzantine_config().nodes.iter().flat_map(|byzantine_node| [(byzantine_node, 0), (byzantine_node, 1)])
+    {
+        if beat.sentence.contains(&format!("{byzantine_node}’s {} copy", TWINS[twin])) {
+            ensure!(world.byzantine_nodes().contains(byzantine_node));
             ensure!(
-                beat.messages.iter().all(|message| message.from != liar || !audiences[1 - twin].contains(message.to))
+                beat.messages
+                    .iter()
+                    .all(|message| message.from != byzantine_node || !audiences[1 - twin].contains(message.to))
             );
         }
-        if beat.sentence.contains(&format!("its {} copy has sent", TWINS[twin])) && beat.nodes.contains(liar) {
+        if beat.sentence.contains(&format!("its {} copy has sent", TWINS[twin])) && beat.nodes.contains(byzantine_node)
+        {
             let differs = beat.sentence.contains(" instead.");
             let beat_commands = || beat.messages.iter().flat_map(|sent| &sent.contents.commands);
-            let step = (liar, beat.messages[0].kind, beat.messages[0].contents.epoch);
+            let step = (byzantine_node, beat.messages[0].kind, beat.messages[0].contents.epoch);
             let sent = witness
                 .messages(beat.events.end)
                 .filter(|(message, contents)| (message.from, message.kind, contents.epoch) == step);
             // A twin's only listeners may be the other Byzantine nodes.
-            let hears = |node| audiences[twin].contains(node) || world.byzantine_nodes().contains(node) && node != liar;
+            let hears = |node| {
+                audiences[twin].contains(node) || world.byzantine_nodes().contains(node) && node != byzantine_node
+            };
             let mut others = sent.filter(|(message, _)| hears(message.to)).flat_map(|(_, carried)| &carried.commands);
             let is_named = |at: u64| beat.sentence.contains(&format!(" {at}, its "));
             ensure!(others.any(|(at, other)| is_named(*at)
@@ -130,7 +137,7 @@ fn making_the_leader_byzantine_is_narrated_in_every_protocol() {
         let mut session =
             Session::try_new(setup::with_protocol(&setup::opening(), registry::find(id).unwrap())).unwrap();
         session.advance(setup::OPENING_US);
-        let session = Session::open(setup::liars::with_lying_leader(&session).unwrap()).unwrap();
+        let session = Session::open(setup::byzantine::with_byzantine_leader(&session).unwrap()).unwrap();
         assert_eq!(examine(id, &session, &mut BTreeMap::new()), [""; 0]);
         match id {
             "pbft" => assert_narrates(

@@ -1,7 +1,7 @@
 //! Tests the verdicts of simulated runs, exhaustive searches, random walks and the linearizability checker on clusters
 //! with Byzantine nodes ("liars" in the settings). Such a node equivocates by running as two twins.
 
-use super::liars::{run, scenario};
+use super::byzantine::{run, scenario};
 use consensus_engine::checker::answer::{Answer, try_ask};
 use consensus_engine::checker::request::CheckRequest;
 use consensus_engine::checker::walks::{Plan, Walks};

@@ -18,11 +18,11 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct TwinStates {
-    pub liars: NodeSet,
+    pub byzantine: NodeSet,
     /// The honest nodes that hear the first twins, and those that hear the second twins.
     pub audiences: [NodeSet; 2],
     /// The second twin of each Byzantine node that is up.
-    pub second: Vec<SecondFace>,
+    pub second: Vec<SecondTwin>,
     /// Whether there are more Byzantine nodes than the protocol tolerates.
     pub are_too_many: bool,
 }
@@ -30,7 +30,7 @@ pub struct TwinStates {
 /// The status and the log of a Byzantine node's second twin.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-pub struct SecondFace {
+pub struct SecondTwin {
     pub node: Node,
     pub list: Rc<List>,
 }
@@ -39,8 +39,8 @@ impl TwinStates {
     /// Collects the twins. Returns `None` if all nodes are honest, or from a single node's perspective, because a node
     /// does not know which peers are Byzantine.
     pub fn of(world: &World, cluster: &Cluster, logs: &Logs) -> Option<TwinStates> {
-        let liars = world.byzantine_nodes();
-        if liars.is_empty() || cluster.perspective.is_some() {
+        let byzantine = world.byzantine_nodes();
+        if byzantine.is_empty() || cluster.perspective.is_some() {
             return None;
         }
         let second_twin = |id: NodeId| {
@@ -54,19 +54,19 @@ impl TwinStates {
             };
             let role = if status == Status::Leads { world.scenario().protocol.leader_word() } else { summary.role };
             let node = Node { status, role, epoch: summary.epoch, ..first.clone() };
-            Some(SecondFace { node, list: Rc::new(second_twin_log(world, id, &summary, logs)) })
+            Some(SecondTwin { node, list: Rc::new(second_twin_log(world, id, &summary, logs)) })
         };
         Some(TwinStates {
-            liars,
+            byzantine,
             audiences: world.byzantine_config().audiences,
-            second: liars.iter().filter_map(second_twin).collect(),
-            are_too_many: world.too_many_liars().is_some(),
+            second: byzantine.iter().filter_map(second_twin).collect(),
+            are_too_many: world.too_many_byzantine().is_some(),
         })
     }
 
     /// Returns the second twin of a Byzantine node, if that node is up.
-    pub fn second_of(&self, liar: NodeId) -> Option<&SecondFace> {
-        self.second.iter().find(|face| face.node.id == liar)
+    pub fn second_of(&self, byzantine_node: NodeId) -> Option<&SecondTwin> {
+        self.second.iter().find(|twin| twin.node.id == byzantine_node)
     }
 
     /// Returns the twin (0 or 1) that `node` hears, or `None` if it is Byzantine itself.
@@ -78,7 +78,7 @@ impl TwinStates {
 /// Works like [`SideNote::of`], but counts the second twins as leaders too.
 pub fn side_note(cluster: &Cluster, twins: Option<&TwinStates>, side: &Side, problem: Problem) -> Option<SideNote> {
     let mut note = SideNote::of(cluster, side, problem)?;
-    let leads_side = |twin: &SecondFace| twin.node.status == Status::Leads && side.nodes.contains(twin.node.id);
+    let leads_side = |twin: &SecondTwin| twin.node.status == Status::Leads && side.nodes.contains(twin.node.id);
     if note.ability == Ability::CanElect && twins.is_some_and(|twins| twins.second.iter().any(leads_side)) {
         note.ability = Ability::Quorum;
     }
@@ -125,11 +125,11 @@ mod tests {
             let perspective = Perspective::everything(session.world());
             let cluster = Cluster::of(&perspective, world.now());
             let logs = Logs::of(&perspective, &cluster, 12, None);
-            let Some(faces) = TwinStates::of(world, &cluster, &logs) else { continue };
-            let lists = logs.lists.iter().chain([&faces.second[0].list]);
+            let Some(twins) = TwinStates::of(world, &cluster, &logs) else { continue };
+            let lists = logs.lists.iter().chain([&twins.second[0].list]);
             let cells = lists.flat_map(|list| list.cells.iter().flatten());
-            last = cells.map(|cell| (cell.text.to_string(), cell.look)).collect();
-            assert!(last.iter().all(|(_, look)| *look != EntryStyle::Replaced), "{last:?}");
+            last = cells.map(|cell| (cell.text.to_string(), cell.style)).collect();
+            assert!(last.iter().all(|(_, style)| *style != EntryStyle::Replaced), "{last:?}");
         }
         assert_eq!(
             last,
