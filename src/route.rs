@@ -14,7 +14,7 @@ mod tests;
 pub use layout::{Dialog, Layout, Pane};
 pub use query::Context;
 
-use consensus_engine::scenario::link;
+use consensus_simulation::scenario::link;
 use query::{Query, escape};
 use std::mem::discriminant;
 

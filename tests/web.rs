@@ -2,8 +2,8 @@
 //! counts as natively, and the components of the page react to a person.
 #![cfg(target_arch = "wasm32")]
 
-use consensus_engine::checker::two_phase::TwoPhase;
-use consensus_engine::checker::{Bounds, Order, Progress, Search, StopReason};
+use consensus_checker::checker::two_phase::TwoPhase;
+use consensus_checker::checker::{Bounds, Order, Progress, Search, StopReason};
 use consensus_playground::js;
 use consensus_playground::{App, AppProps};
 use test_support::paxos_tla::{Paxos, Rule};

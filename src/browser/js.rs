@@ -16,12 +16,12 @@ mod table;
 pub mod workbench;
 
 use crate::browser::platform::checker::{self, Finding, Job, Question, Update};
-use consensus_engine::scenario::{Action, Condition, ENGINE, Scenario, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Options;
-use consensus_engine::trace::JsonLines;
-use consensus_engine::{catalogue, input};
 use consensus_presentation::position::runs;
+use consensus_simulation::scenario::{Action, Condition, ENGINE, Scenario, link};
+use consensus_simulation::simulation::Options;
+use consensus_simulation::trace::JsonLines;
+use consensus_simulation::{catalogue, input};
 use js_sys::{ArrayBuffer, Function, JSON, Object, Reflect, Uint8Array};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -141,8 +141,8 @@ impl Run {
     /// Returns the report at the cursor: the object that `consensus run` prints.
     #[wasm_bindgen(unchecked_return_type = "Report")]
     pub fn report(&self) -> Result<JsValue, JsError> {
-        let report = consensus_engine::report::StreamedReport::of(self.session.world(), None);
-        JSON::parse(&consensus_engine::scenario::json::report(&report))
+        let report = consensus_simulation::report::StreamedReport::of(self.session.world(), None);
+        JSON::parse(&consensus_simulation::scenario::json::report(&report))
             .map_err(|_| JsError::new("the report cannot be read"))
     }
 

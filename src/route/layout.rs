@@ -2,10 +2,10 @@
 //!
 //! They follow the encoded run in the fragment, as in `#v2.…&as=n0&screen=history&details=n2`.
 
-use consensus_engine::protocol::NodeId;
 use consensus_figures::spacetime::clocks::ClockKind;
 use consensus_narration::details::Details;
 use consensus_player::compare::{FaultChoice, Kind};
+use consensus_protocols::protocol::NodeId;
 
 /// How a run is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -2,10 +2,10 @@
 
 use super::*;
 use consensus_engine::learning::Lesson;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Recording;
 use consensus_narration::details::Details;
 use consensus_player::compare::{FaultChoice, Kind};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Recording;
 use consensus_views::setup;
 
 /// Returns a URL fragment that encodes a valid simulation run.

@@ -6,8 +6,7 @@
 //! 2. [`checker::walks`] takes random walks through a cluster that is too large for an exhaustive search.
 //! 3. [`swarm`] simulates random scenarios, and minimises those that fail.
 //!
-//! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable
-//! items.
+//! This crate is internal and can change in any release. Programs use `consensus-engine`.
 
 // `wasm-pack test` builds the tests of every package. This crate's tests are native only, so it is empty in that build.
 #![cfg(not(all(test, target_arch = "wasm32")))]

@@ -5,7 +5,7 @@ use crate::exit;
 use anyhow::{Result, bail};
 use clap::error::{ContextKind, ErrorKind};
 use clap::{CommandFactory, FromArgMatches, Parser};
-use consensus_engine::scenario::ENGINE;
+use consensus_simulation::scenario::ENGINE;
 use std::error::Error as _;
 use std::ffi::OsString;
 

@@ -8,13 +8,13 @@
 use crate::error::PrefixError;
 use crate::output::notice;
 use anyhow::{Result, bail};
-use consensus_engine::english::pluralize;
-use consensus_engine::scenario::{Recording, bounds, library, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EndReason, World};
 use consensus_presentation::collection::FileLocation;
 use consensus_presentation::homework;
 use consensus_presentation::position::{address, runs};
+use consensus_simulation::english::pluralize;
+use consensus_simulation::scenario::{Recording, bounds, library, link};
+use consensus_simulation::simulation::{EndReason, World};
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
@@ -101,7 +101,7 @@ pub fn read_bytes(path: &str, max_bytes: usize) -> Result<Vec<u8>> {
 /// Reads a text file, or standard input, of at most `max_bytes` bytes, in any encoding that the engine knows.
 pub fn read_text(path: &str, max_bytes: usize) -> Result<String> {
     let bytes = read_bytes(path, max_bytes)?;
-    let text = consensus_engine::input::text(&bytes).prefix_error(display_name(path))?;
+    let text = consensus_simulation::input::text(&bytes).prefix_error(display_name(path))?;
     Ok(text.into_owned())
 }
 

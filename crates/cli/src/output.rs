@@ -2,7 +2,7 @@
 
 use crate::error::PrefixError;
 use anyhow::Result;
-use consensus_engine::english::printable;
+use consensus_simulation::english::printable;
 use serde::Serialize;
 use std::fmt::Display;
 use std::io::{self, BufWriter, ErrorKind, Write};

@@ -3,13 +3,13 @@
 //! Run it with `cargo bench --bench engine`. Append `-- throughput`, `-- logs` or `-- rates` to run only that part.
 #![allow(clippy::disallowed_types, reason = "a benchmark reads the wall clock")]
 
-use consensus_engine::checker::two_phase::TwoPhase;
-use consensus_engine::checker::{Bounds, Order, Search};
-use consensus_engine::protocol::{Problem, ProtocolInfo, TimingModel};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::two_phase::TwoPhase;
+use consensus_checker::checker::{Bounds, Order, Search};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Options, Random};
+use consensus_protocols::protocol::{Problem, ProtocolInfo, TimingModel};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{Options, Random};
 use serde_json::{Value, json};
 use std::time::Instant;
 

@@ -2,9 +2,9 @@
 //! cloning the monitor for checkpoints, as a real run does. Run it with `cargo bench --bench properties`.
 #![allow(clippy::disallowed_types, reason = "a benchmark reads the wall clock")]
 
-use consensus_engine::properties::{Action, Moment, Monitor, Observation, Operation, Reply};
-use consensus_engine::protocol::{ClientId, Command, Fact, NodeId, Value};
-use consensus_engine::protocols::registry;
+use consensus_protocols::protocol::{ClientId, Command, Fact, NodeId, Value};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::{Action, Moment, Monitor, Observation, Operation, Reply};
 use std::time::Instant;
 
 /// The number of log entries or broadcasts in each workload.

@@ -42,28 +42,52 @@
 // One recording must give one trace on every machine, so the engine uses no floating-point arithmetic.
 #![deny(clippy::float_arithmetic)]
 
-#[doc(inline)]
-pub use input::InputError;
-pub use protocol::{NodeId, Protocol};
-#[doc(inline)]
-pub use protocols::registry;
-pub use report::Report;
-pub use scenario::{Recording, Scenario, Verb};
-pub use session::Session;
-
-#[doc(inline)]
-pub use {
-    consensus_audit as audit,
-    consensus_checker::{checker, swarm},
-    consensus_protocols::{
-        erased, fields, fingerprint, persistent_map, persistent_vec, protocol, protocols, pseudocode,
-    },
-    consensus_simulation::{
-        catalogue, diagnosis, english, input, properties, replay, report, scenario, simulation, sorting, trace,
-    },
-};
-
 pub mod comparison;
 pub mod evaluation;
 pub mod learning;
 pub mod session;
+
+pub use consensus_checker::swarm;
+pub use consensus_protocols::protocol::{self, NodeId, Protocol};
+pub use consensus_protocols::protocols::{self, registry};
+pub use consensus_protocols::{fields, pseudocode};
+pub use consensus_simulation::catalogue;
+pub use consensus_simulation::diagnosis::Diagnosis;
+pub use consensus_simulation::input::InputError;
+pub use consensus_simulation::report::Report;
+pub use scenario::{Recording, Scenario, Verb};
+pub use session::Session;
+
+/// Searches all runs of a small cluster.
+pub mod checker {
+    pub use consensus_checker::checker::{Bounds, Order, Progress, StopReason, StopWhen, answer};
+
+    /// Describes what to search for.
+    pub mod cluster {
+        pub use consensus_checker::checker::cluster::{Channels, ClusterBounds, Counterexample, Goal, Question};
+    }
+}
+
+/// Makes a protocol usable in a scenario.
+pub mod erased {
+    pub use consensus_protocols::erased::AnyProtocol;
+}
+
+/// Checks the guarantees of a run, or of a history from another system.
+pub mod properties {
+    pub use consensus_simulation::properties::{Property, Status, linearizable};
+}
+
+/// Defines a run: its protocol, its network and its script of faults.
+pub mod scenario {
+    pub use consensus_simulation::scenario::{
+        Action, Clients, Condition, Count, Disk, FixedDelay, Intervention, Lateness, Links, Model, Network, Pattern,
+        Recording, RecordingError, Scenario, ScenarioError, Scheduler, StateMachine, Step, Stop, Verb,
+        default_scenario, library, link,
+    };
+}
+
+/// Holds the state and the trace of a run.
+pub mod simulation {
+    pub use consensus_simulation::simulation::{EndReason, Event, EventKind, Options, Trace, World};
+}

@@ -20,7 +20,7 @@ use consensus_simulation::diagnosis::stall::StallWatch;
 use consensus_simulation::diagnosis::{Diagnosis, diagnose};
 use consensus_simulation::properties::Property;
 use consensus_simulation::report::Report;
-pub use consensus_simulation::report::{describe, describe_milestone};
+use consensus_simulation::report::describe;
 use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb};
 use consensus_simulation::simulation::{Adversary, Branch, Options, Timeline, World};
 use std::cell::{RefCell, RefMut};

@@ -6,8 +6,7 @@
 //! 2. [`spacetime`] lays out the space–time diagram, which the page labels **Diagram**.
 //! 3. [`figure::Figure`] makes a figure of a run: its nodes at one moment, a diagram or a storyboard.
 //!
-//! This crate is internal and can change in any release. Programs use `consensus-presentation`, which re-exports its
-//! stable items.
+//! This crate is internal and can change in any release. Programs use `consensus-presentation`.
 
 // `wasm-pack test` builds the tests of every package. This crate's tests are native only, so that build is left empty.
 #![cfg(not(all(test, target_arch = "wasm32")))]

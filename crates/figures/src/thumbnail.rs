@@ -1,9 +1,9 @@
 //! Computes the thumbnails of scenarios. A thumbnail shows one moment of a run, with a row of coloured cells for each
 //! node: its log entries, its accepted values (Paxos) or its votes (Ben-Or).
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::ben_or::votes::{Vote, Votes};
 use consensus_views::protocols::logs::{EntryStyle, Logs};
@@ -141,8 +141,8 @@ impl Pictures {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
     use consensus_narration::moment::first_sentence;
+    use consensus_simulation::scenario::library;
 
     fn pictures() -> Vec<(&'static str, Rc<Thumbnail>)> {
         let entries = library::GROUPS.iter().flat_map(|group| group.pictures);

@@ -3,8 +3,7 @@
 //! [`headline`] builds the text above the nodes, [`beats`] divides the run into narrated steps, and [`command`] follows
 //! a visitor's command. [`algorithm`], [`details`] and [`events`] provide the side panels of the same names.
 //!
-//! This crate is internal and can change in any release. Use `consensus-presentation`, which re-exports its stable
-//! items.
+//! This crate is internal and can change in any release. Use `consensus-presentation`.
 
 // `wasm-pack test` builds the tests of every package. This crate's tests are native only, so it is empty in that build.
 #![cfg(not(all(test, target_arch = "wasm32")))]

@@ -8,8 +8,8 @@
 
 use crate::headline::Headline;
 use crate::headline::words::SOON_BROKEN;
-use consensus_engine::scenario::{Scenario, Scheduler};
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Scenario, Scheduler};
 use consensus_views::claims::{Claim, LogClaim};
 use consensus_views::state::origin;
 
@@ -100,9 +100,9 @@ pub fn first_sentence(text: &str) -> (&str, &str) {
 mod tests {
     use super::*;
     use consensus_engine::learning::Challenge;
-    use consensus_engine::protocol::NodeId;
-    use consensus_engine::scenario::library;
-    use consensus_engine::simulation::MilestoneKind;
+    use consensus_protocols::protocol::NodeId;
+    use consensus_simulation::scenario::library;
+    use consensus_simulation::simulation::MilestoneKind;
 
     fn session(stem: &str) -> Session {
         let mut session = Session::try_new(library::find(stem).expect(stem).try_scenario().expect(stem)).expect(stem);

@@ -3,8 +3,7 @@
 //! [`player`] plays, pauses and seeks, and returns a [`view`] for each frame. Most other modules provide the data of
 //! one panel or dialog. Each is named after its UI component, and keeps its user-facing text in a `words` submodule.
 //!
-//! This crate is internal and can change in any release. Use `consensus-presentation`, which re-exports its stable
-//! items.
+//! This crate is internal and can change in any release. Use `consensus-presentation`.
 
 // `wasm-pack test` builds the tests of every package. This crate's tests are native only, so it is empty in that build.
 #![cfg(not(all(test, target_arch = "wasm32")))]

@@ -5,8 +5,6 @@
 use crate::timeline::clock::Clock;
 use crate::timeline::curve;
 use crate::timeline::status::PlaybackStatus;
-use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_narration::details::Details;
 use consensus_narration::details::messages::Messages;
@@ -14,6 +12,8 @@ use consensus_narration::details::node::{NodeDetail, WorldBefore};
 use consensus_narration::details::properties::Properties;
 use consensus_narration::headline::Headline;
 use consensus_narration::{events, moment};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::diagnosis::Diagnosis;
 use consensus_views::perspective::{KnownWorlds, Perspective};
 use consensus_views::protocols::logs::{Logs, LogsBuilder};
 use consensus_views::protocols::past::Past;

@@ -1,11 +1,11 @@
 //! Captures the current state of a simulation as a `Position`, which the user can then edit and analyse.
 
 use crate::position::*;
-use consensus_engine::erased::cluster::Nodes;
-use consensus_engine::protocol::{Inspect, NodeId, Protocol, Stable};
-use consensus_engine::protocols::paxos::{self, Paxos};
-use consensus_engine::protocols::raft::{Raft, RaftStable};
-use consensus_engine::simulation::World;
+use consensus_protocols::erased::cluster::Nodes;
+use consensus_protocols::protocol::{Inspect, NodeId, Protocol, Stable};
+use consensus_protocols::protocols::paxos::{self, Paxos};
+use consensus_protocols::protocols::raft::{Raft, RaftStable};
+use consensus_simulation::simulation::World;
 use std::collections::BTreeSet;
 
 /// The reason why the state of a run cannot be captured as a position.

@@ -2,8 +2,8 @@
 
 use crate::capture::CaptureError;
 use crate::position::Term;
-use consensus_engine::protocol::{NodeId, SettingsError};
-use consensus_engine::scenario::ScenarioError;
+use consensus_protocols::protocol::{NodeId, SettingsError};
+use consensus_simulation::scenario::ScenarioError;
 
 /// The reason why a history cannot be played in the simulation.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -4,10 +4,10 @@
 //! Each step runs until its disk writes finish, and no further, so replaying the script gives the same run.
 
 use crate::error::ScriptError;
-use consensus_engine::english;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Count, Pattern, Scenario, Step, Verb, bounds};
-use consensus_engine::simulation::{EndReason, InFlight, Options, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::english;
+use consensus_simulation::scenario::{Count, Pattern, Scenario, Step, Verb, bounds};
+use consensus_simulation::simulation::{EndReason, InFlight, Options, World};
 use serde_json::json;
 use std::sync::Arc;
 

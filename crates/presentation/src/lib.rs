@@ -51,14 +51,4 @@ mod teaching;
 pub mod scenarios;
 pub mod search;
 pub mod workbench;
-pub use {
-    consensus_figures::spacetime,
-    consensus_narration::{algorithm, details, events, headline},
-    consensus_player::{check, clients, compare, map, timeline},
-    consensus_stage as stage,
-    consensus_views::{
-        claims, colour, english, geometry, interventions, labels, labels as site, network, perspective, protocols,
-        setup,
-    },
-    teaching::{authoring, collection, deck, homework, learning, marks, outline, practice, record, topics},
-};
+pub use teaching::{authoring, collection, deck, homework, learning, marks, outline, practice, record, topics};

@@ -10,7 +10,7 @@
 //!    [`protocols::paxos`] or [`protocols::raft`] first.
 //! 3. [`erased`] hides a protocol's types, so that the other crates are compiled only once.
 //!
-//! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable items.
+//! This crate is internal and can change in any release. Programs use `consensus-engine`.
 
 // A recording must produce the same trace on every machine.
 #![deny(clippy::float_arithmetic)]

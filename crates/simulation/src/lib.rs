@@ -7,8 +7,7 @@
 //! 3. [`properties`] checks safety and liveness while the run goes on.
 //! 4. [`diagnosis`] explains a stall, and [`report`] summarises a run.
 //!
-//! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable
-//! items.
+//! This crate is internal and can change in any release. Programs use `consensus-engine`.
 
 // `wasm-pack test` builds the tests of every package. This crate's tests are native, so it compiles to nothing there.
 #![cfg(not(all(test, target_arch = "wasm32")))]

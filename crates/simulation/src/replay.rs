@@ -1,5 +1,4 @@
-//! Describes the faults of a run, and repeats them in another run. This module is internal, and can change in any
-//! release.
+//! Describes the faults of a run, and repeats them in another run.
 
 mod roles;
 

@@ -1,9 +1,8 @@
-//! Says what a part of the logs is, for a visitor who clicks it and for screen readers. This module is internal to the
-//! playground.
+//! Says what a part of the logs is, for a visitor who clicks it and for screen readers.
 
 use super::words;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_views::english::{NO_OP, joined, quoted};
 use consensus_views::protocols::logs::overview::{Fill, Overview, Segment};
 use consensus_views::protocols::logs::{Cell, EntryStyle};

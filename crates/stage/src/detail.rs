@@ -1,4 +1,4 @@
-//! Decides how much the stage shows. This module is internal to the playground.
+//! Decides how much the stage shows.
 //!
 //! | when | what |
 //! |---|---|

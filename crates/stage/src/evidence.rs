@@ -5,9 +5,9 @@
 //! *Epoch* is the protocol-neutral name for a term, ballot or view. A *side* is one part of a partitioned network.
 
 use super::words;
-use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Purpose, growing_timeouts};
-use consensus_engine::scenario::{Model, Scheduler, default_network};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet, Purpose, growing_timeouts};
+use consensus_simulation::scenario::{Model, Scheduler, default_network};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::english::{nodes, short_seconds};
 use consensus_views::state::cluster::{Cluster, Node, Status};
 use consensus_views::state::elections::timeouts;

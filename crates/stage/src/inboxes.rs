@@ -2,7 +2,7 @@
 //! someone delivers them, and those that wait for a paused node. The cards for one receiver are its *inbox*.
 
 use super::signs::{Glyph, Sign};
-use consensus_engine::protocol::{MessageKind, NodeId};
+use consensus_protocols::protocol::{MessageKind, NodeId};
 use std::collections::BTreeSet;
 
 /// A message in its receiver's inbox.

@@ -1,8 +1,7 @@
 //! The stage is the main picture of a run: a row for each node with its log, and the messages that travel between the
 //! rows. These modules decide what it shows, and [`layout`] computes the coordinates.
 //!
-//! This crate is internal and can change in any release. Use `consensus-presentation`, which re-exports its stable
-//! items.
+//! This crate is internal and can change in any release. Use `consensus-presentation`.
 
 pub mod descriptions;
 pub mod detail;
@@ -20,6 +19,3 @@ pub mod traffic;
 mod votes;
 pub mod waves;
 pub mod words;
-
-pub use consensus_views::protocols::logs;
-pub use consensus_views::state::{cluster, elections, flights, sides, violation, waiting};

@@ -1,9 +1,9 @@
-//! Reads the state of each direction of each link: cut, slow or lossy. This module is internal to the playground.
+//! Reads the state of each direction of each link: cut, slow or lossy.
 
-use consensus_engine::english::percent;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Lateness, Model};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::english::percent;
+use consensus_simulation::scenario::{Lateness, Model};
+use consensus_simulation::simulation::World;
 use consensus_views::english::{self, short_seconds};
 use consensus_views::state::cluster::Cluster;
 use consensus_views::state::run;

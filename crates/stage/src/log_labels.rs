@@ -1,7 +1,7 @@
-//! Labels the columns and the entries of the logs in a protocol's own terms. This module is internal to the page.
+//! Labels the columns and the entries of the logs in a protocol's own terms.
 
 use super::words;
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 use consensus_views::protocols;
 use consensus_views::protocols::logs::{Cell, Logs};
 use consensus_views::state::node_log::NodeLog;

@@ -1,8 +1,8 @@
 //! The input for drawing one animation frame on the canvases: the run, the displayed time, and the relevant UI state.
 
-use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Values;
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::simulation::Values;
 
 /// The duration of the animation of a command from its client to a node, in ms of real time.
 pub const CLIENT_MS: f64 = 550.0;

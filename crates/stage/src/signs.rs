@@ -1,8 +1,8 @@
 //! Chooses a message's *sign*: the icon that represents it in the animation. A sign shows the command that the message
 //! carries, or else the message's purpose, such as a vote or an acknowledgement.
 
-use consensus_engine::protocol::{Contents, Purpose};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Contents, Purpose};
+use consensus_simulation::simulation::World;
 use consensus_views::colour::{self, Names};
 use consensus_views::state::flights::{Flight, News, command_shown_to};
 use std::rc::Rc;

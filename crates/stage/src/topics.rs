@@ -1,9 +1,9 @@
 //! Says which [`Topic`]s a text is about. Generated text has them from its claims, and a lesson can declare them. Only
-//! for other text by an author are they guessed, from English words. This module is internal to the playground.
+//! for other text by an author are they guessed, from English words.
 
-use consensus_engine::erased::AnyProtocol;
 use consensus_narration::beats::{Beat, BeatClaim};
 use consensus_narration::headline::Headline;
+use consensus_protocols::erased::AnyProtocol;
 use consensus_views::claims::{Claim, LogClaim, NetworkClaim, NodeClaim, Verdict};
 
 /// A group of labels that the stage shows only while they matter.

@@ -3,8 +3,8 @@
 
 use super::signs::{Glyph, Sign};
 use super::words;
-use consensus_engine::protocol::{Command, Contents, Fields, NodeId, Problem};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, Contents, Fields, NodeId, Problem};
+use consensus_simulation::simulation::World;
 use consensus_views::protocols::label::Labelled;
 use consensus_views::protocols::{self, payload};
 use consensus_views::state::run;

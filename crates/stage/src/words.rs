@@ -5,7 +5,7 @@
 //! messages in a node's inbox.
 
 use crate::signs::Glyph;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_views::english;
 use consensus_views::perspective::LastSeen;
 use consensus_views::protocols::logs::{Holders, Line, Logs};

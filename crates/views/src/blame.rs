@@ -13,10 +13,10 @@ mod replay;
 use crate::network::words::lapse_label;
 use crate::state::violation::BrokenGuarantee;
 use crate::state::{origin, safety};
-use consensus_engine::properties::Assumption::{self, CrashStop, DeltaIsKnown, WithinItsRound};
-use consensus_engine::properties::{Property, Status};
-use consensus_engine::scenario::Recording;
-use consensus_engine::simulation::{TimingBreach, TooManyByzantine, World};
+use consensus_simulation::properties::Assumption::{self, CrashStop, DeltaIsKnown, WithinItsRound};
+use consensus_simulation::properties::{Property, Status};
+use consensus_simulation::scenario::Recording;
+use consensus_simulation::simulation::{TimingBreach, TooManyByzantine, World};
 use std::cell::{LazyCell, OnceCell};
 
 /// A cause of a violation.

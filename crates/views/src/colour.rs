@@ -4,8 +4,8 @@
 //! scenario's script, is coloured by its text, so that the value "red" is red.
 
 use crate::assignment::Assignment;
-use consensus_engine::protocol::{Command, Value};
-use consensus_engine::simulation::{FIRST_ONE_SHOT, Op, Values};
+use consensus_protocols::protocol::{Command, Value};
+use consensus_simulation::simulation::{FIRST_ONE_SHOT, Op, Values};
 use indexmap::IndexMap;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Formats numbers, durations, node names and lists for use in English sentences.
 
-use consensus_engine::english;
-use consensus_engine::protocol::NodeSet;
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::english;
 
 /// The name shown for a log entry that has no command.
 pub const NO_OP: &str = "no-op";
@@ -33,7 +33,7 @@ pub fn count(n: usize, singular: &str, plural: &str) -> String {
 
 /// Lists nodes by name, as in "n0, n1 and n3".
 pub fn nodes(nodes: NodeSet) -> String {
-    consensus_engine::diagnosis::names(nodes)
+    consensus_simulation::diagnosis::names(nodes)
 }
 
 /// Capitalises the first character, unless the text starts with a node name such as "n0".

@@ -2,14 +2,14 @@
 
 use crate::english::{lower, nodes};
 use crate::message_actions;
-use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::diagnosis::stall;
-use consensus_engine::protocol::known_settings::PRE_VOTE;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocol::{SettingValue, growing_timeouts};
-use consensus_engine::protocols::flooding;
-use consensus_engine::scenario::{Action, Model, Pattern, Scenario, Verb};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::known_settings::PRE_VOTE;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{SettingValue, growing_timeouts};
+use consensus_protocols::protocols::flooding;
+use consensus_simulation::diagnosis::Diagnosis;
+use consensus_simulation::diagnosis::stall;
+use consensus_simulation::scenario::{Action, Model, Pattern, Scenario, Verb};
+use consensus_simulation::simulation::World;
 
 /// The button that ends all partitions.
 pub const HEAL: &str = "Heal the network";

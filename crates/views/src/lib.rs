@@ -3,8 +3,7 @@
 //! [`state`] reads them from the simulation, and [`protocols`] adds each protocol's terminology and visualisation.
 //! [`claims`] are testable statements about a run, and [`setup`] builds the scenarios that the page's menus offer.
 //!
-//! This crate is internal and can change in any release. Use `consensus-presentation`, which re-exports its stable
-//! items.
+//! This crate is internal and can change in any release. Use `consensus-presentation`.
 
 // `wasm-pack test` builds the tests of every package. This crate's tests are native only, so it is empty in that build.
 #![cfg(not(all(test, target_arch = "wasm32")))]

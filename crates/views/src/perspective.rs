@@ -1,9 +1,9 @@
 //! Shows a run from one node's point of view. That node, the *viewer*, sees each other node as it was after its latest
 //! event in the viewer's causal past. A slow node and a crashed one therefore look the same.
 
-use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::{Event, EventKind, World};
 use std::rc::Rc;
 
 /// A cache of the past simulation states that the viewer knows of, so that they are not replayed for every frame.
@@ -104,7 +104,7 @@ impl<'a> Perspective<'a> {
 mod tests {
     use super::*;
     use crate::setup;
-    use consensus_engine::scenario::Verb;
+    use consensus_simulation::scenario::Verb;
 
     fn session() -> Session {
         let mut session = Session::try_new(setup::opening()).unwrap();

@@ -7,9 +7,9 @@ use crate::cluster::{LastCall, Nodes};
 use crate::command;
 use crate::names::truncated;
 use crate::reply::{Action, Outcome};
-use consensus_engine::properties::Reply;
-use consensus_engine::protocol::{Effect, Fact, LogEntry, NodeId};
-use consensus_engine::simulation::{ClientOperation, World};
+use consensus_protocols::protocol::{Effect, Fact, LogEntry, NodeId};
+use consensus_simulation::properties::Reply;
+use consensus_simulation::simulation::{ClientOperation, World};
 
 /// Message fields are truncated to this many characters.
 const FIELD_CHARS: usize = 200;

@@ -5,13 +5,13 @@ use crate::cluster::{Nodes, broken_rule};
 use crate::goal::unmet_goal;
 use crate::progress::missing_progress;
 use crate::rules::AnyRule;
-use consensus_engine::erased::program::NO_FAILURE;
-use consensus_engine::properties::Status;
-use consensus_engine::properties::local_rules::Rule;
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EndReason, World};
+use consensus_protocols::erased::program::NO_FAILURE;
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::properties::Status;
+use consensus_simulation::properties::local_rules::Rule;
+use consensus_simulation::scenario::Recording;
+use consensus_simulation::simulation::{EndReason, World};
 
 /// The property name that a verdict reports for an unmet goal or `expect` step.
 pub const GOAL: &str = "Goal";

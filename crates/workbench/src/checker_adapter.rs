@@ -6,10 +6,10 @@ use crate::cluster::Nodes;
 use crate::command::ShowValue;
 use crate::data::{Disk, State};
 use crate::handler::{self, Budget, ResolvedEffect, Sent};
-use consensus_engine::erased::cluster::Cluster;
-use consensus_engine::erased::handlers::{self, Adopted, ErasedProtocol, HandlerOptions, NumberedEffect};
-use consensus_engine::erased::table::Table;
-use consensus_engine::protocol::{
+use consensus_protocols::erased::cluster::Cluster;
+use consensus_protocols::erased::handlers::{self, Adopted, ErasedProtocol, HandlerOptions, NumberedEffect};
+use consensus_protocols::erased::table::Table;
+use consensus_protocols::protocol::{
     Chooser, DeliveryEffect, Interchangeable, LogEntry, NodeId, NodePermutation, NodeSummary, Problem, ProtocolInfo,
 };
 use std::sync::Arc;

@@ -15,13 +15,13 @@ use crate::names::intern;
 use crate::reply::Outcome;
 use crate::rules::AnyRule;
 use crate::{interpreter, limits};
-use consensus_engine::checker::{Observer, States};
-use consensus_engine::erased::cluster::{self, Cluster};
-use consensus_engine::erased::program::ProgramFailure;
-use consensus_engine::protocol::{
+use consensus_checker::checker::{Observer, States};
+use consensus_protocols::erased::cluster::{self, Cluster};
+use consensus_protocols::erased::program::ProgramFailure;
+use consensus_protocols::protocol::{
     Chooser, Command, Contents, Effect, LogEntry, NodeId, NodeRole, NodeSummary, Problem, Quorum, Variable, Wait,
 };
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 use run_rules::{RunObserver, Stamp};
 use slab::Slab;
 use std::collections::VecDeque;

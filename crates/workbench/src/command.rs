@@ -1,9 +1,9 @@
 //! Encodes client commands as the opaque strings that JavaScript programs handle: `cmd:<client>.<serial>.<value>`, or
 //! `noop`. Before a text is displayed, each encoded command in it is replaced by its value, such as `x`.
 
-use consensus_engine::protocol::{ClientId, Command, Value};
-use consensus_engine::scenario::bounds;
-use consensus_engine::simulation::FIRST_ONE_SHOT;
+use consensus_protocols::protocol::{ClientId, Command, Value};
+use consensus_simulation::scenario::bounds;
+use consensus_simulation::simulation::FIRST_ONE_SHOT;
 
 const PREFIX: &str = "cmd:";
 const NOOP: &str = "noop";

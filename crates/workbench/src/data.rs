@@ -5,8 +5,8 @@ use crate::command::{self, ShowValue};
 use crate::error::HandlerError;
 use crate::names::intern;
 use crate::view::View;
-use consensus_engine::fingerprint;
-use consensus_engine::scenario::json;
+use consensus_protocols::fingerprint;
+use consensus_simulation::scenario::json;
 use serde_json::Value;
 use std::hash::{Hash, Hasher};
 

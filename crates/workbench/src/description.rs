@@ -6,13 +6,13 @@
 use crate::limits;
 use crate::names::truncated;
 use crate::rules::{AnyRule, RunRule};
-use consensus_engine::checker::Observer;
-use consensus_engine::erased::program::JAVASCRIPT;
-use consensus_engine::properties::Name::{self, *};
-use consensus_engine::properties::local_rules::Rule;
-use consensus_engine::protocol::{LivenessCondition, MessageKind, Problem, ProtocolInfo, Purpose, TimingModel};
-use consensus_engine::scenario::fields::{FieldError, Object, array, list, pick};
-use consensus_engine::scenario::json::Path;
+use consensus_checker::checker::Observer;
+use consensus_protocols::erased::program::JAVASCRIPT;
+use consensus_protocols::protocol::{LivenessCondition, MessageKind, Problem, ProtocolInfo, Purpose, TimingModel};
+use consensus_simulation::properties::Name::{self, *};
+use consensus_simulation::properties::local_rules::Rule;
+use consensus_simulation::scenario::fields::{FieldError, Object, array, list, pick};
+use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 
 /// The values of the field `problem`.

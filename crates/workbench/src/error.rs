@@ -1,11 +1,11 @@
 //! The errors of reading an exercise, loading a program and running its handlers.
 
 use crate::limits::{CHOICES, EFFECTS, IN_FLIGHT, WRITES};
-use consensus_engine::InputError;
-use consensus_engine::checker::request::RequestError;
-use consensus_engine::erased::program::ProgramFailure;
-use consensus_engine::input::FileError;
-use consensus_engine::scenario::{FieldError, JsonError, ScenarioError};
+use consensus_checker::checker::request::RequestError;
+use consensus_protocols::erased::program::ProgramFailure;
+use consensus_simulation::input::FileError;
+use consensus_simulation::input::InputError;
+use consensus_simulation::scenario::{FieldError, JsonError, ScenarioError};
 use thiserror::Error;
 
 /// Why the file of an exercise was rejected.

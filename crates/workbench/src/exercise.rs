@@ -7,11 +7,11 @@ use crate::interpreter::failure;
 use crate::plan::Plan;
 use crate::program::{self, Loaded};
 use crate::{limits, stages};
-use consensus_engine::erased::program::{ProgramFailure, Source};
-use consensus_engine::input;
-use consensus_engine::scenario::bounds;
-use consensus_engine::scenario::fields::Object;
-use consensus_engine::scenario::json::{self, Path, unsigned};
+use consensus_protocols::erased::program::{ProgramFailure, Source};
+use consensus_simulation::input;
+use consensus_simulation::scenario::bounds;
+use consensus_simulation::scenario::fields::Object;
+use consensus_simulation::scenario::json::{self, Path, unsigned};
 use serde_json::{Map, Value, json};
 
 const FIELDS: &[&str] = &[

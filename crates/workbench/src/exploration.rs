@@ -4,11 +4,11 @@
 //! decided once a majority has accepted it.
 
 use crate::plan::PlannedSearch;
-use consensus_engine::checker::answer::{Answer, answer};
-use consensus_engine::checker::cluster::{ClusterModel, ModelError, Origin};
-use consensus_engine::checker::{Order, Search, StopReason};
-use consensus_engine::erased::program::NO_FAILURE;
-use consensus_engine::simulation::World;
+use consensus_checker::checker::answer::{Answer, answer};
+use consensus_checker::checker::cluster::{ClusterModel, ModelError, Origin};
+use consensus_checker::checker::{Order, Search, StopReason};
+use consensus_protocols::erased::program::NO_FAILURE;
+use consensus_simulation::simulation::World;
 
 /// A search in progress.
 pub struct Exploration {

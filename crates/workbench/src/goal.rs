@@ -3,11 +3,11 @@
 
 use crate::steps::count_steps;
 use consensus_engine::evaluation::{Evaluation, actual};
-use consensus_engine::scenario::condition::Time;
-use consensus_engine::scenario::{Condition, Verb};
-use consensus_engine::simulation::step_failure::StepError;
-use consensus_engine::simulation::step_failure::StepFailure;
-use consensus_engine::simulation::{EndReason, World};
+use consensus_simulation::scenario::condition::Time;
+use consensus_simulation::scenario::{Condition, Verb};
+use consensus_simulation::simulation::step_failure::StepError;
+use consensus_simulation::simulation::step_failure::StepFailure;
+use consensus_simulation::simulation::{EndReason, World};
 
 /// Describes what an `expect` step required and what happened instead, if such a step has ended the run. The sentence
 /// has no full stop.

@@ -7,8 +7,8 @@ use crate::error::HandlerError;
 use crate::interpreter::{failure, located};
 use crate::limits;
 use crate::reply::{Action, Outcome};
-use consensus_engine::erased::program::ProgramFailure;
-use consensus_engine::protocol::{Chooser, Effect, NodeId};
+use consensus_protocols::erased::program::ProgramFailure;
+use consensus_protocols::protocol::{Chooser, Effect, NodeId};
 use std::sync::Arc;
 
 /// Limits what one event can cause without time passing. A message from a node to itself arrives immediately, so its

@@ -2,9 +2,9 @@
 
 use crate::limits::LINE_CHARS;
 use crate::names::truncated;
-use consensus_engine::erased::program::ProgramFailure;
-use consensus_engine::scenario::json;
-use consensus_engine::scenario::program::NO_INTERPRETER;
+use consensus_protocols::erased::program::ProgramFailure;
+use consensus_simulation::scenario::json;
+use consensus_simulation::scenario::program::NO_INTERPRETER;
 use serde_json::Value;
 use std::cell::RefCell;
 use std::fmt::Display;

@@ -1,8 +1,8 @@
 //! Interns the names that a JavaScript program produces at run time, because the engine expects `&'static str`.
 
 use crate::limits::NAME_CHARS;
-use consensus_engine::erased::table::Index;
-use consensus_engine::fingerprint;
+use consensus_protocols::erased::table::Index;
+use consensus_protocols::fingerprint;
 use std::cell::RefCell;
 
 /// The maximum number of names per thread. Names are leaked, and a program can generate any number of them.

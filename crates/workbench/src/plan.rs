@@ -5,12 +5,12 @@ use crate::adversary::{FaultBudget, OtherTests};
 use crate::error::PlanError;
 use crate::program::Loaded;
 use crate::walks::PlannedWalks;
-use consensus_engine::checker::request::CheckRequest;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{LivenessCondition, Problem};
-use consensus_engine::scenario::fields::{FieldError, Object, array};
-use consensus_engine::scenario::json::Path;
-use consensus_engine::scenario::{Scenario, bounds};
+use consensus_checker::checker::request::CheckRequest;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{LivenessCondition, Problem};
+use consensus_simulation::scenario::fields::{FieldError, Object, array};
+use consensus_simulation::scenario::json::Path;
+use consensus_simulation::scenario::{Scenario, bounds};
 use serde_json::{Value, json};
 
 /// The default and the highest bound on the states of a search. There is no bound on memory, because it
@@ -135,7 +135,7 @@ impl Plan {
             searches.join(","),
             max_events,
         );
-        Plan::read(&consensus_engine::scenario::json::parse(text.as_bytes())?, program)
+        Plan::read(&consensus_simulation::scenario::json::parse(text.as_bytes())?, program)
     }
 }
 

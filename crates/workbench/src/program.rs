@@ -10,12 +10,12 @@ use crate::error::LoadError;
 use crate::interpreter::{self, Interpreter, failure, located};
 use crate::limits;
 use crate::reply::Outcome;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::erased::cluster::Cluster;
-use consensus_engine::erased::handlers::ErasedProtocol;
-use consensus_engine::erased::program::{Program, ProgramFailure, Source};
-use consensus_engine::protocol::{self, ClientId, Command, NodeId};
-use consensus_engine::scenario::program::set_loader;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::erased::cluster::Cluster;
+use consensus_protocols::erased::handlers::ErasedProtocol;
+use consensus_protocols::erased::program::{Program, ProgramFailure, Source};
+use consensus_protocols::protocol::{self, ClientId, Command, NodeId};
+use consensus_simulation::scenario::program::set_loader;
 use serde_json::{Value, json};
 use std::cell::RefCell;
 

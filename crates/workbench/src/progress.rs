@@ -1,9 +1,9 @@
 //! Liveness checks for a student's program: computes the deadline for progress, and explains a missed deadline.
 
 use crate::cluster::Nodes;
-use consensus_engine::properties::{Name, Status};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::{Name, Status};
+use consensus_simulation::simulation::World;
 
 /// The base deadline covers this many commands.
 const BASE_COMMANDS: u64 = 3;

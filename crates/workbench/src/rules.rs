@@ -1,7 +1,7 @@
 //! *Local rules*: invariants that are checked after each handler call. They fail at the faulty step, often long before
 //! a safety property is violated. An exercise enables them by name in `contract.rules`.
 
-use consensus_engine::properties::local_rules::Rule;
+use consensus_simulation::properties::local_rules::Rule;
 
 /// Any rule that an exercise can enable.
 #[derive(Clone, Copy, PartialEq, Eq)]

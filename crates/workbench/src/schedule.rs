@@ -5,13 +5,13 @@
 
 use crate::cluster::Nodes;
 use crate::command;
-use consensus_engine::fingerprint;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{
+use consensus_engine::session::Session;
+use consensus_protocols::fingerprint;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{
     Clients, Count, Disk, Network, Pattern, Scenario, Scheduler, Step, Stop, Verb, bounds,
 };
-use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_simulation::simulation::{EventKind, World};
 
 /// The duration of a disk write if the schedule has a crash during a write. Otherwise writes are instantaneous.
 const WRITE_US: u64 = 2_000;

@@ -15,10 +15,10 @@ use crate::goal::first_violation;
 use crate::progress::deadline_ms;
 use crate::rules::AnyRule;
 use crate::schedule::{self, Player, Schedule};
-use consensus_engine::checker::{Pass, Shrinker, halvings};
-use consensus_engine::scenario::{Condition, Recording, Scenario, Step, Stop, Verb};
-use consensus_engine::simulation::World;
-use consensus_engine::swarm::Minimizer;
+use consensus_checker::checker::{Pass, Shrinker, halvings};
+use consensus_checker::swarm::Minimizer;
+use consensus_simulation::scenario::{Condition, Recording, Scenario, Step, Stop, Verb};
+use consensus_simulation::simulation::World;
 
 /// Ranges of up to this many moves are tried at every index. Longer ranges are tried without overlap.
 const MAX_FINE_WIDTH: usize = 4;

@@ -11,12 +11,12 @@ use crate::plan::Plan;
 use crate::shrinking::{self, Shrinking};
 use crate::transcript::Transcript;
 use crate::verdict::{Failure, Stage, Verdict};
-use consensus_engine::InputError;
-use consensus_engine::checker::cluster::{Counterexample, ModelError};
-use consensus_engine::checker::walks::Walks;
-use consensus_engine::properties::Assumption;
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::{Recording, Scenario, link};
+use consensus_checker::checker::cluster::{Counterexample, ModelError};
+use consensus_checker::checker::walks::Walks;
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::input::InputError;
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::scenario::{Recording, Scenario, link};
 use thiserror::Error;
 
 /// Selects the tests that a trial runs.

@@ -3,7 +3,7 @@
 //! A node's initial start is not a step. A completed disk write and a node's message to itself are part
 //! of the preceding step.
 
-use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_simulation::simulation::{Event, EventKind, World};
 
 /// Returns whether an event is a step of its own.
 pub fn is_step(event: &Event) -> bool {

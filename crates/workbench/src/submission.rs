@@ -2,9 +2,9 @@
 //! class's spreadsheet with playground links, which embed the code.
 
 use crate::limits;
-use consensus_engine::input::{self, FileError};
 use consensus_engine::learning::class::{self, Table, TableError};
-use consensus_engine::scenario::{bounds, json, link, program};
+use consensus_simulation::input::{self, FileError};
+use consensus_simulation::scenario::{bounds, json, link, program};
 use thiserror::Error;
 
 /// Why no code can be extracted from a submission.

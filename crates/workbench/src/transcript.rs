@@ -4,9 +4,10 @@ use crate::activity::{activity, answers_to_reads};
 use crate::attempt::{FailureKind, Finding};
 use crate::goal::event_that_lost_goal;
 use crate::steps::is_step;
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::session::{Session, describe};
-use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_engine::session::Session;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::report::describe;
+use consensus_simulation::simulation::{Event, EventKind, MilestoneKind, World};
 
 /// One line of text for each step of a failing run.
 #[derive(Default)]

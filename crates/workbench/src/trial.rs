@@ -11,9 +11,9 @@ use crate::plan::Plan;
 use crate::program::Loaded;
 use crate::stages::{Scope, TrialRunner, fail};
 use crate::verdict::{Stage, Verdict};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::erased::program::{NO_FAILURE, ProgramFailure};
-use consensus_engine::scenario::{ENGINE, Recording, bounds, program};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::erased::program::{NO_FAILURE, ProgramFailure};
+use consensus_simulation::scenario::{ENGINE, Recording, bounds, program};
 
 /// The size of the cluster without an exercise.
 const DEFAULT_NODES: u8 = 3;

@@ -5,9 +5,9 @@
 
 use crate::names::intern;
 use crate::{command, limits};
-use consensus_engine::protocol::{Fact, LogEntry, NodeId, NodeRole, NodeSummary};
-use consensus_engine::scenario::fields::{FieldError, Object, array};
-use consensus_engine::scenario::json::{Path, is_word, unsigned};
+use consensus_protocols::protocol::{Fact, LogEntry, NodeId, NodeRole, NodeSummary};
+use consensus_simulation::scenario::fields::{FieldError, Object, array};
+use consensus_simulation::scenario::json::{Path, is_word, unsigned};
 use serde_json::Value;
 
 /// Describes a valid command in error messages.

@@ -5,12 +5,12 @@
 use crate::description::Description;
 use crate::error::PlanError;
 use crate::rules::AnyRule;
-use consensus_engine::InputError;
-use consensus_engine::checker::BuiltInRule;
-use consensus_engine::checker::walks::{Outcome, Plan, Walks};
-use consensus_engine::scenario::Scenario;
-use consensus_engine::scenario::fields::{FieldError, Object};
-use consensus_engine::scenario::json::{Path, unsigned};
+use consensus_checker::checker::BuiltInRule;
+use consensus_checker::checker::walks::{Outcome, Plan, Walks};
+use consensus_simulation::input::InputError;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::scenario::fields::{FieldError, Object};
+use consensus_simulation::scenario::json::{Path, unsigned};
 use serde_json::Value;
 use std::ops::RangeInclusive;
 

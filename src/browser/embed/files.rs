@@ -5,8 +5,8 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::open_run_file;
 use crate::browser::play::playback::Playback;
 use crate::browser::teach::actions::files::open_if_activity;
-use consensus_engine::input;
-use consensus_engine::scenario::{bounds, json};
+use consensus_simulation::input;
+use consensus_simulation::scenario::{bounds, json};
 
 /// Opens a file that the host page has passed to this iframe. An embedded run starts paused.
 pub fn open_embedded_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {

@@ -16,11 +16,11 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
 use consensus_engine::comparison::ComparisonError;
-use consensus_engine::protocol::growing_timeouts;
 use consensus_narration::command;
 use consensus_player::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words};
 use consensus_player::compare::{headline, missed_fault, missed_faults, omitted_faults, row_order, run_conditions};
 use consensus_player::network_panel;
+use consensus_protocols::protocol::growing_timeouts;
 use yew::prelude::*;
 
 /// The time budget for simulation per frame.

@@ -4,8 +4,8 @@ use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::use_run;
-use consensus_engine::erased::AnyProtocol;
 use consensus_narration::command::{chart, words};
+use consensus_protocols::erased::AnyProtocol;
 use consensus_views::setup::Family;
 use yew::prelude::*;
 

@@ -8,13 +8,13 @@ use crate::browser::play::actions::screens::{open_run_file, start_or_report};
 use crate::browser::widgets::file::OpenFile;
 use crate::browser::widgets::filter;
 use crate::route::{Filter, Page};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::library::{self, GROUPS};
-use consensus_engine::scenario::{Scenario, bounds};
-use consensus_presentation::scenarios::moment::first_sentence;
-use consensus_presentation::scenarios::thumbnail::{Pictures, Thumbnail as Picture};
+use consensus_figures::thumbnail::{Pictures, Thumbnail as Picture};
+use consensus_narration::moment::first_sentence;
 use consensus_presentation::scenarios::words;
 use consensus_presentation::topics;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::library::{self, GROUPS};
+use consensus_simulation::scenario::{Scenario, bounds};
 use std::rc::Rc;
 use yew::prelude::*;
 

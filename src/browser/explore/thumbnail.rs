@@ -2,7 +2,7 @@
 //! "≠" badge if a property is violated. All lengths are in pixels.
 
 use crate::browser::widgets::symbols::colour_class;
-use consensus_presentation::scenarios::thumbnail::{Cell, Row, Thumbnail};
+use consensus_figures::thumbnail::{Cell, Row, Thumbnail};
 use yew::prelude::*;
 
 const WIDTH: f64 = 132.0;

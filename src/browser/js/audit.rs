@@ -2,7 +2,7 @@
 
 use super::options::Options;
 use super::{is_binary, js_error, to_js};
-use consensus_engine::audit::{Names, Reader};
+use consensus_audit::{Names, Reader};
 use js_sys::{Array, Object, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 

@@ -5,8 +5,8 @@
 use super::options::Options;
 use super::workbench::{self, field, json_to_js};
 use super::{grade, js_error, table};
-use consensus_engine::english;
 use consensus_presentation::marks::{programs, report};
+use consensus_simulation::english;
 use consensus_workbench::submission::{self, Submission};
 use js_sys::{Array, Function};
 use serde_json::json;

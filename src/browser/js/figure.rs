@@ -4,8 +4,8 @@
 //! and a *storyboard* shows a series of snapshots. A *beat* is one narrated step of a run.
 
 use super::{Run, event_count, js_error};
-use consensus_engine::scenario::bounds;
 use consensus_figures::figure::{Figure, Kind, Moment, Options, Request, Slides};
+use consensus_simulation::scenario::bounds;
 use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::prelude::*;
 

@@ -3,8 +3,8 @@
 
 use super::options::Options;
 use super::{is_binary, js_error, read_text, to_js};
-use consensus_engine::input;
-use consensus_engine::properties::linearizable::{self, MAX_BYTES, Order};
+use consensus_simulation::input;
+use consensus_simulation::properties::linearizable::{self, MAX_BYTES, Order};
 use js_sys::{JSON, Uint8Array};
 use serde_json::json;
 use wasm_bindgen::prelude::*;

@@ -6,8 +6,8 @@
 
 use super::options::Options;
 use super::{Run, js_error, read_text, read_text_or_json, table};
-use consensus_engine::erased::program::{ProgramFailure, Source};
-use consensus_engine::scenario::{link, program};
+use consensus_protocols::erased::program::{ProgramFailure, Source};
+use consensus_simulation::scenario::{link, program};
 use consensus_workbench::{self as workbench, Exercise, Scope, TrialOptions, submission};
 use js_sys::{Date, JSON, Reflect};
 use serde_json::{Value, json};

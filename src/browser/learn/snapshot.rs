@@ -26,14 +26,14 @@ use crate::browser::play::state::PlayState;
 use crate::route::{Context, Destination, Page, Route};
 use consensus_engine::learning::lesson::{Answer, Feedback};
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{link, program};
 use consensus_player::player::BeatBookmark;
 use consensus_player::player::{Player, SPEEDS};
 use consensus_presentation::learning::course::{Attempt, Why, pages};
 use consensus_presentation::learning::help::Helped;
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::practice::Kind;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{link, program};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 

@@ -2,11 +2,8 @@
 
 use crate::browser::library::courses::LoadError;
 use crate::browser::platform::files::JavaScriptError;
-use consensus_engine::input::FileError;
 use consensus_engine::learning::DocumentError;
 use consensus_engine::learning::class::TableError;
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::{JsonError, RecordingError, ScenarioError};
 use consensus_player::clients::history_file::HistoryFileError;
 use consensus_player::player::StartError;
 use consensus_presentation::authoring::challenge::ChallengeError;
@@ -14,6 +11,9 @@ use consensus_presentation::authoring::{self, DraftError, SaveError};
 use consensus_presentation::homework::{self, HandoutError, StudentIdError};
 use consensus_presentation::outline::{self, CourseError, StudentsCopyError};
 use consensus_presentation::{deck, learning, marks, practice};
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::input::FileError;
+use consensus_simulation::scenario::{JsonError, RecordingError, ScenarioError};
 use consensus_views::labels;
 use consensus_workbench::ExerciseError;
 

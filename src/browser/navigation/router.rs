@@ -6,7 +6,7 @@ use super::state::{Screen, ScreenState};
 use crate::browser::platform::address::{self, HistoryEntry};
 use crate::browser::platform::context::{AppContext, store};
 use crate::route::Route;
-use consensus_engine::scenario::RecordingError;
+use consensus_simulation::scenario::RecordingError;
 
 /// The shell's implementations of the functions below.
 pub struct Router {

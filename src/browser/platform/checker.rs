@@ -11,12 +11,12 @@ mod slices;
 pub use SearchProgress as Progress;
 
 use super::{files, parts};
-use consensus_engine::checker::lookahead::LookaheadReport;
+use consensus_checker::checker::lookahead::LookaheadReport;
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
-use consensus_engine::properties::linearizable;
-use consensus_engine::scenario::program;
 use consensus_player::clients::history_file::JudgedHistory;
 use consensus_position::{Answer, Effort, Position, answer};
+use consensus_simulation::properties::linearizable;
+use consensus_simulation::scenario::program;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use js_sys::Uint8Array;
@@ -44,7 +44,7 @@ impl Job {
     }
 }
 
-/// The kinds of questions. A `request` is the JSON text of a [`consensus_engine::checker::request::CheckRequest`].
+/// The kinds of questions. A `request` is the JSON text of a [`consensus_checker::checker::request::CheckRequest`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Question {
     /// Which property can be violated? A request with the field `walks` asks for random walks.

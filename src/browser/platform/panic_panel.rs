@@ -3,7 +3,7 @@
 //! The panel links to the simulation run that was on screen, so that the visitor can reopen it.
 
 use super::address;
-use consensus_engine::scenario::{Recording, link};
+use consensus_simulation::scenario::{Recording, link};
 use consensus_views::labels::panic_panel;
 use gloo::events::EventListener;
 use gloo::utils::{document, window};

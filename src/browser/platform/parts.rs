@@ -5,9 +5,9 @@
 //! a URL needs, and loads it first.
 
 use crate::route::{Destination, Layout, Page, Route};
-use consensus_engine::registry;
-use consensus_engine::scenario::json;
-use consensus_engine::scenario::program::protocol_id;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::json;
+use consensus_simulation::scenario::program::protocol_id;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;

@@ -13,12 +13,12 @@ use crate::browser::platform::dom;
 use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::field::{self, Report, TextField};
 use choices::{Choices, ExportError, FigureType, Format, Pictures};
-use consensus_engine::protocol::MessageKind;
-use consensus_engine::scenario::bounds;
 use consensus_figures::figure::episode_names;
 use consensus_figures::figure::{Figure, FigureError, Request, WIDTH_MM, words};
 use consensus_figures::spacetime::axis;
 use consensus_presentation::forms::number::NumberFormat;
+use consensus_protocols::protocol::MessageKind;
+use consensus_simulation::scenario::bounds;
 use consensus_views::english::upper;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use super::playback::Playback;
 use super::state::{LookaheadStatus, PlayState};
 use crate::browser::platform::checker::{Checker, Finding, Job, Question, Update};
 use crate::browser::platform::context::AppContext;
-use consensus_engine::checker::lookahead::{LookaheadReport, StepReport};
+use consensus_checker::checker::lookahead::{LookaheadReport, StepReport};
 use consensus_player::check::lookahead as words;
 use consensus_player::player::Player;
 use gloo::timers::callback::Timeout;

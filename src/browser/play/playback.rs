@@ -7,12 +7,12 @@
 use super::canvas::{Paint, Palette, Scene};
 use crate::browser::platform::context::{AppContext, store, use_app_context};
 use crate::browser::platform::{dom, panic_panel};
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_player::player::Player;
 use consensus_player::player::pace::SLOW;
 use consensus_player::player::{continue_examining_stall, is_examining_stall};
 use consensus_player::view::{View, ViewOptions};
+use consensus_simulation::scenario::Scenario;
 use consensus_stage::traffic::DETAILED as MAX_DETAILED_MESSAGES;
 use consensus_views::setup;
 use gloo::utils::window;

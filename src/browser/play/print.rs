@@ -1,7 +1,7 @@
 //! Renders a simulation run as a static SVG figure for printing. Errors are messages for the user.
 
 use crate::browser::navigation::state::ScreenState;
-use consensus_figures::figure::printing::has_storyboard;
+use consensus_figures::figure::has_storyboard;
 use consensus_figures::figure::{Figure, FigureError, Options, Request};
 use consensus_player::player::Player;
 use consensus_player::player::outcome;

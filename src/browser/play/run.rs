@@ -1,11 +1,11 @@
 //! [`Run`], the immutable snapshot from which components render, and what the screen around a run passes in.
 
 use crate::browser::platform::context::{AppContext, store};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::World;
 use consensus_player::player::Player;
 use consensus_player::view::View;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 use std::ops::Deref;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,9 +3,9 @@
 use super::planning::PlanningJob;
 use super::playback::Playback;
 use crate::browser::platform::context::{AppContext, store};
-use consensus_engine::checker::lookahead::LookaheadReport;
-use consensus_engine::scenario::{Recording, Scenario};
+use consensus_checker::checker::lookahead::LookaheadReport;
 use consensus_player::view::View;
+use consensus_simulation::scenario::{Recording, Scenario};
 use std::rc::Rc;
 
 #[derive(Clone)]

@@ -33,14 +33,14 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::state::{LookaheadStatus, PlayState};
 use crate::browser::workbench::actions::enter_workbench;
 use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::program::protocol_id;
-use consensus_engine::scenario::{RecordingError, json, library, program};
 use consensus_player::clients;
 use consensus_player::clients::history_file::JudgedHistory;
 use consensus_player::compare::Kind;
 use consensus_player::glossary::{self, Tool};
 use consensus_player::player::Player;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::program::protocol_id;
+use consensus_simulation::scenario::{RecordingError, json, library, program};
 use consensus_views::setup;
 use std::rc::Rc;
 

@@ -3,8 +3,8 @@
 use crate::browser::navigation::sections::words as page_words;
 use crate::browser::platform::{address, download};
 use crate::route::Route;
-use consensus_engine::scenario::bounds;
 use consensus_presentation::learning::words as learning_words;
+use consensus_simulation::scenario::bounds;
 use consensus_views::labels::dialog as words;
 use gloo::utils::window;
 use wasm_bindgen_futures::JsFuture;

@@ -2,7 +2,7 @@
 
 use crate::browser::navigation::actions::show_error;
 use crate::browser::platform::context::use_app_context;
-use consensus_engine::input::{self, FileError};
+use consensus_simulation::input::{self, FileError};
 use consensus_views::labels;
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;

@@ -28,8 +28,8 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::storage;
 use crate::browser::play::actions::screens::{Autoplay, set_screen};
 use crate::route::Destination;
-use consensus_engine::scenario::program;
 use consensus_presentation::workbench::words::not_loaded;
+use consensus_simulation::scenario::program;
 use consensus_workbench::Scope;
 use std::rc::Rc;
 

@@ -10,7 +10,7 @@ use crate::browser::play::actions::screens::open_trusted_link;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::PlayState;
 use crate::route::Route;
-use consensus_engine::scenario::link;
+use consensus_simulation::scenario::link;
 use std::rc::Rc;
 
 /// The store of the workbench, which is kept while its screen is closed.

@@ -2,10 +2,12 @@
 
 use super::*;
 use consensus_audit::Report;
-use consensus_engine::trace::JsonLines;
-use consensus_engine::{Recording, Scenario, Session, swarm};
+use consensus_checker::swarm;
+use consensus_engine::session::Session;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::library;
+use consensus_simulation::scenario::{Recording, Scenario};
+use consensus_simulation::trace::JsonLines;
 use test_support::effort::TestEffort;
 
 /// A run is audited up to this event.

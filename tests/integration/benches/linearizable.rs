@@ -2,7 +2,7 @@
 //! Run it with `cargo bench --bench linearizable`.
 #![allow(clippy::disallowed_types, reason = "a benchmark reads the wall clock")]
 
-use consensus_engine::properties::linearizable::{check, parse};
+use consensus_simulation::properties::linearizable::{check, parse};
 use std::time::Instant;
 use test_support::random_histories::{self, Problem};
 

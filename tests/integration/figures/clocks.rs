@@ -3,16 +3,16 @@
 
 use super::diagram::{labels_of, window};
 use super::shipped;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Scenario, Verb};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MessageStatus, Trace};
-use consensus_engine::swarm;
 use consensus_figures::drawing::{Drawing, Form, Ink};
 use consensus_figures::spacetime::clock_words::reading;
 use consensus_figures::spacetime::clocks::{Causality, ClockKind, Clocks, Relation, counts};
 use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Scenario, Verb};
+use consensus_simulation::simulation::{EventKind, MessageStatus, Trace};
 use std::collections::BTreeSet;
 
 /// Returns three random runs of each protocol, with extra duplicated messages and duplicates of duplicates.

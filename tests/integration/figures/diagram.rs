@@ -2,17 +2,17 @@
 //! is one narrated step of a run.
 
 use super::shipped;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Verb};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
-use consensus_engine::swarm;
 use consensus_figures::drawing::{Drawing, Form, Ink, Style};
 use consensus_figures::spacetime::clocks::ClockKind;
 use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram, Window};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::Random;
 use consensus_views::geometry::Point;
 use consensus_views::geometry::Rect;
 use consensus_views::setup;

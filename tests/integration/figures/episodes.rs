@@ -3,10 +3,10 @@
 
 use super::print::{draw, options};
 use super::{spacetime, svg_text, texts};
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_figures::figure::episode_names;
 use consensus_figures::figure::{Figure, Moment, Options, Request};
+use consensus_simulation::scenario::Scenario;
 use serde_json::{Value, json};
 
 /// Returns a run with three clients and one fault, at the time `until_ms`.

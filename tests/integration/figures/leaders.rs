@@ -1,11 +1,11 @@
 //! Tests that the thick line that marks a leader in the space–time diagram ends where that leader crashes.
 
 use super::diagram::window;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Verb;
 use consensus_engine::session::Session;
 use consensus_figures::drawing::{Drawing, Form, Stroke};
 use consensus_figures::spacetime::diagram::{STEP, SpacetimeDiagram};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Verb;
 use consensus_views::setup;
 
 /// Returns the left and right ends of the horizontal lines at the height `y` whose stroke passes a test.

@@ -13,13 +13,13 @@ mod rounds;
 mod slides;
 mod titles;
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MessageStatus, Options, World};
 use consensus_figures::figure::{Figure, Kind, Moment, Request};
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Scenario, library};
+use consensus_simulation::simulation::{EventKind, MessageStatus, Options, World};
 use roxmltree::Document;
 use serde_json::json;
 

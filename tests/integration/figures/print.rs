@@ -2,12 +2,12 @@
 //! scenario's *point*: the range of events that the scenario is meant to demonstrate.
 
 use super::{assert_plain, from, shipped, spacetime, svg_text, texts};
-use consensus_engine::scenario::library;
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
-use consensus_engine::swarm;
 use consensus_figures::figure::{Figure, Kind, Moment, Options, Request};
 use consensus_narration::beats;
+use consensus_simulation::scenario::library;
+use consensus_simulation::simulation::Random;
 use roxmltree::{Document, Node};
 use test_support::cases::{Case, cases};
 use test_support::effort::TestEffort;

@@ -4,12 +4,12 @@
 use super::diagram::{labels_of, window};
 use super::print::{draw, finished, options};
 use super::{from, shipped, spacetime, svg_text, texts};
-use consensus_engine::protocol::NodeId;
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
-use consensus_engine::swarm;
 use consensus_figures::figure::{Figure, Moment, Options, Request};
 use consensus_figures::spacetime::diagram::SpacetimeDiagram;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::Random;
 use consensus_views::geometry::Rect;
 use test_support::cases::{Case, cases};
 use test_support::effort::TestEffort;

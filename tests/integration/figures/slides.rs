@@ -2,13 +2,13 @@
 //! from one *beat* (narrated step) to the next.
 
 use super::{assert_plain, from, shipped, spacetime, svg_text, texts};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_figures::drawing::{Form, Shape, Text};
-use consensus_figures::figure::printing::{self, Document};
+use consensus_figures::figure::Document;
 use consensus_figures::figure::{Figure, MAX_SLIDES, Moment, Options, Request, Slides};
 use consensus_narration::beats;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::geometry::{Point, Rect};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -72,7 +72,7 @@ fn assert_steady(session: &Session, name: &str) -> usize {
         assert!(beats.is_empty(), "{name}");
         return 0;
     };
-    let documents = printing::documents(&slides);
+    let documents = slides.documents();
     assert_eq!(documents.len(), beats.len().min(MAX_SLIDES), "{name}");
     let scrolls = slides.advice().iter().any(|sentence| sentence.contains("take the places of earlier ones"));
     let (mut locations, mut columns) = (BTreeMap::new(), Vec::<(f64, f64)>::new());
@@ -223,14 +223,14 @@ fn the_figures_of_a_lecture_are_legible_on_a_slide() {
         let session = ended(name);
         for request in [Request::default(), spacetime()] {
             let figure = on_slide(&session, &request);
-            assert_fits(printing::document(&figure), &[], name);
+            assert_fits(figure.document(), &[], name);
             assert_plain(&figure.svg());
         }
     }
     // The usual rows of a partition are too wide and too high.
     let session = shipped("raft-split-brain", 4500);
     let rows = on_slide(&session, &Request::default());
-    assert_fits(printing::document(&rows), &[], "the rows of a partition");
+    assert_fits(rows.document(), &[], "the rows of a partition");
     assert!(["old leader", "no quorum", "no message passes"].iter().all(|part| svg_text(&rows.svg()).contains(part)));
 }
 
@@ -238,7 +238,7 @@ fn the_figures_of_a_lecture_are_legible_on_a_slide() {
 fn a_slide_says_what_it_cannot_hold() {
     let session = shipped("raft-split-brain", 12_000);
     let figure = on_slide(&session, &Request { to: Some(Moment::Time(3_400_000)), ..from(2950) });
-    assert_fits(printing::document(&figure), figure.advice(), "a long interval");
+    assert_fits(figure.document(), figure.advice(), "a long interval");
     assert!(figure.advice().iter().any(|sentence| sentence.ends_with("or a slide for each beat.")));
     assert!(svg_text(&figure.svg()).contains("are not drawn"));
     let session = ended("pbft-normal-case");
@@ -267,7 +267,7 @@ fn hexagons(shapes: &[Shape]) -> usize {
 #[test]
 fn a_leader_is_a_hexagon_as_on_the_stage() {
     let slides = each_beat(&ended("raft-election"), &Request::default());
-    let documents = printing::documents(&slides);
+    let documents = slides.documents();
     assert_eq!(hexagons(&documents[0].drawing.shapes), 0);
     assert_eq!(hexagons(&documents.last().unwrap().drawing.shapes), 1);
 }
@@ -275,7 +275,7 @@ fn a_leader_is_a_hexagon_as_on_the_stage() {
 #[test]
 fn a_message_with_a_no_op_has_the_sign_of_the_stage_and_is_in_the_key() {
     let slides = each_beat(&ended("raft-two-leaders"), &Request::default());
-    let documents = printing::documents(&slides);
+    let documents = slides.documents();
     assert!(documents.iter().flat_map(|slide| part(slide, DRAWING).0).all(|text| text.words != "–"));
     let last = documents.last().unwrap();
     assert!(part(last, KEY).0.iter().any(|text| text.words == "no-op"));

@@ -1,8 +1,8 @@
 //! A title shows a command as it was typed.
 
 use super::{spacetime, svg, texts};
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::Scenario;
 use serde_json::json;
 
 #[test]

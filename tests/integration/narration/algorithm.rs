@@ -2,14 +2,14 @@
 //! the lines that a broken variant omits (`struck`).
 
 use consensus_engine::learning::Challenge;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocol::SettingValue;
-use consensus_engine::protocols::{raft, registry};
-use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
 use consensus_narration::algorithm::*;
 use consensus_player::player::{LineFound, Player};
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::SettingValue;
+use consensus_protocols::protocols::{raft, registry};
+use consensus_simulation::scenario::{Scenario, library};
 use consensus_views::setup;
 use std::rc::Rc;
 

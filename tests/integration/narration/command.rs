@@ -1,17 +1,17 @@
 //! Tests a command that the user types: what the page says about it must match the run, and its cost must match the
 //! numbers in the lesson.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{LivenessCondition, NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Model, Verb, library, link};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::swarm;
 use consensus_narration::command::{chart, input, words};
 use consensus_narration::headline::Try;
 use consensus_player::clients::{Clients, Request};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Model, Verb, library, link};
 use consensus_views::colour;
 use consensus_views::setup::{self, Family};
 

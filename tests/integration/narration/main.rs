@@ -10,6 +10,6 @@ mod panels;
 mod reasons;
 
 /// Returns whether a protocol has a view of its own, and is therefore not narrated in generic terms.
-fn has_view(protocol: &consensus_engine::protocol::ProtocolInfo) -> bool {
+fn has_view(protocol: &consensus_protocols::protocol::ProtocolInfo) -> bool {
     consensus_views::protocols::view(protocol).id == protocol.id
 }

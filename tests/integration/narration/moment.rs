@@ -1,12 +1,12 @@
 //! Checks when a scenario's title and hint take the place of the headline.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Verb, library};
 use consensus_engine::session::Session;
 use consensus_narration::headline::Headline;
 use consensus_narration::moment::{self, first_sentence};
 use consensus_player::timeline::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Verb, library};
 
 fn session(stem: &str) -> Session {
     let mut session = Session::try_new(library::find(stem).expect(stem).try_scenario().expect(stem)).expect(stem);

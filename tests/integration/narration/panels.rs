@@ -1,12 +1,12 @@
 //! Checks the text of the side panels.
 
-use consensus_engine::protocol::{NodeId, Value};
-use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Op;
 use consensus_narration::algorithm::{Access, Algorithm};
 use consensus_narration::details::messages::Messages;
 use consensus_narration::details::node::{NodeDetail, WorldBefore};
+use consensus_protocols::protocol::{NodeId, Value};
+use consensus_simulation::scenario::library;
+use consensus_simulation::simulation::Op;
 use consensus_views::state::violation::BrokenGuarantee;
 use std::collections::BTreeSet;
 

@@ -2,17 +2,17 @@
 //! protocol or network.
 
 use consensus_engine::learning::Challenge;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Links, Model, Verb, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MessageStatus, Random, World};
 use consensus_narration::details::arrival::{self, Obstacle};
 use consensus_narration::details::messages::Messages;
 use consensus_narration::headline::Try;
 use consensus_player::controls::{Controls, disturbance};
 use consensus_player::player::Player;
 use consensus_player::player::changes;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Links, Model, Verb, library};
+use consensus_simulation::simulation::{EventKind, MessageStatus, Random, World};
 use consensus_views::setup;
 use std::collections::BTreeSet;
 use test_support::cases::{Case, cases};

@@ -1,11 +1,6 @@
 //! Tests the dials of the Network panel, its chart, and the chart "How slow is too slow?".
 
-use consensus_engine::protocol::growing_timeouts;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, TimingModel};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Lateness, Model, Verb, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::MessageStatus;
 use consensus_narration::headline::Try;
 use consensus_player::network_panel::chart::TimingChart;
 use consensus_player::network_panel::sweep::{Outcome, Sweep};
@@ -13,6 +8,11 @@ use consensus_player::network_panel::{Failover, Turn, Unavailable, chart_words};
 use consensus_player::player::Player;
 use consensus_player::player::changes;
 use consensus_player::player::{dials, end_drag, turn_dial};
+use consensus_protocols::protocol::growing_timeouts;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Lateness, Model, Verb, link};
+use consensus_simulation::simulation::MessageStatus;
 use consensus_views::network::Timing;
 use consensus_views::setup;
 use consensus_views::setup::Family;

@@ -1,17 +1,17 @@
 //! Tests the page's three network models, and the map, which tabulates how each protocol behaves in each of them. What
 //! a run is said to show is checked against its trace.
 
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::{NodeId, Problem, TimingModel};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
 use consensus_player::compare::{self, Comparing, FaultChoice, Kind};
 use consensus_player::map::{Cell, LIMIT_US, Map, Point, SEEDS, words};
 use consensus_player::map::{Column, Row, Verdict};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::{NodeId, Problem, TimingModel};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Model, Recording, Scenario, Verb};
+use consensus_simulation::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
 use consensus_views::network::subjects::{is_about_clocks, is_about_delays};
 use consensus_views::network::{self, Outlook, Timing};
 use consensus_views::setup::{self, Liveness, MODELS, Needs, Safety};

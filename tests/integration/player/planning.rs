@@ -1,8 +1,9 @@
 //! Tests that the FLP scheduler plans each event once, and that planning in steps gives the same run.
 
-use consensus_engine::checker::adversary::plans;
-use consensus_engine::{Scenario, Session};
+use consensus_checker::checker::adversary::plans;
+use consensus_engine::session::Session;
 use consensus_player::player::Planning;
+use consensus_simulation::scenario::Scenario;
 use std::cell::Cell;
 
 const EVENTS: u32 = 300;

@@ -1,12 +1,12 @@
 //! Watches the opening runs that have a prelude, and checks against the trace that each shows its protocol's point.
 
-use consensus_engine::protocol::{NodeId, Wait};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Links, Scenario};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
 use consensus_player::player::{Player, changes};
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::{NodeId, Wait};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Links, Scenario};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::setup::{self, MODELS};
 

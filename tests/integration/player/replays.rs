@@ -2,9 +2,6 @@
 
 use crate::controls::{choose_protocol, controls, perform, random_fault};
 use crate::dials::{crash_leader, drag, hash, play};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Links, Model, Recording, Scenario, Verb, library};
-use consensus_engine::simulation::{EventKind, Random};
 use consensus_narration::headline::Try;
 use consensus_player::compare::{self, Comparing, FaultChoice, Kind};
 use consensus_player::controls::{repairs, timing_faults};
@@ -13,6 +10,9 @@ use consensus_player::network_panel::{Turn, set_growth};
 use consensus_player::player::Player;
 use consensus_player::player::changes;
 use consensus_player::player::{begin_turn, dials};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Links, Model, Recording, Scenario, Verb, library};
+use consensus_simulation::simulation::{EventKind, Random};
 use consensus_views::setup;
 use serde_json::json;
 use test_support::effort::TestEffort;

@@ -1,15 +1,15 @@
 //! Tests that replays and comparisons give each fault to nodes with the same roles, and each repair to the same nodes.
 
 use crate::controls::{choose_protocol, perform};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::replay::FaultSchedule;
-use consensus_engine::scenario::condition::NodeState;
-use consensus_engine::scenario::{Action, LEADER, Lateness, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, Random, World};
 use consensus_player::compare::{self, Comparing, FaultChoice, Kind, Reason, SEEDS, words};
 use consensus_player::player::{Player, changes};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::replay::FaultSchedule;
+use consensus_simulation::scenario::condition::NodeState;
+use consensus_simulation::scenario::{Action, LEADER, Lateness, Model, Recording, Scenario, Verb};
+use consensus_simulation::simulation::{EventKind, Random, World};
 use consensus_views::english::short_seconds;
 use consensus_views::setup;
 use std::collections::BTreeSet;

@@ -1,11 +1,11 @@
 //! Tells classic blackboard stories through the menus of the picture, starting from the runs that the page opens with.
 
 use crate::controls::choose_protocol;
-use consensus_engine::protocol::{NodeId, SettingValue};
-use consensus_engine::scenario::{Clients, LEADER, Links, Scenario, StateMachine, Verb};
-use consensus_engine::simulation::{EventKind, InFlight, MessageStatus};
 use consensus_player::controls::menu::Target;
 use consensus_player::player::{Player, changes, take_over};
+use consensus_protocols::protocol::{NodeId, SettingValue};
+use consensus_simulation::scenario::{Clients, LEADER, Links, Scenario, StateMachine, Verb};
+use consensus_simulation::simulation::{EventKind, InFlight, MessageStatus};
 use consensus_views::setup;
 use test_support::hands::{blank, click, click_all, link, menu, node, send};
 use test_support::players::{opening, player_of};

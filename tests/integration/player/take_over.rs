@@ -1,11 +1,11 @@
 //! Tests taking over a run and handing it back, and random sequences of the actions in the picture.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Model, Verb, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
 use consensus_player::player::changes::{self, Outcome};
 use consensus_player::player::{Player, take_over};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Model, Verb, link};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::setup;
 use test_support::cases::cases;
 use test_support::effort::TestEffort;

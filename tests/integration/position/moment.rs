@@ -1,7 +1,8 @@
 //! Tests capturing the state of a run as a *position*, a cluster state that a user could also type.
 
-use consensus_engine::{Scenario, Session};
+use consensus_engine::session::Session;
 use consensus_position::*;
+use consensus_simulation::scenario::Scenario;
 use serde_json::{Value, json};
 
 /// Returns the position at the end of a run under the manual scheduler.

@@ -1,11 +1,12 @@
 //! Tests `Script`, which turns a history of Raft terms into a run that reaches a *position* (typed logs). Each run is
 //! replayed from its scenario file alone.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::{EndReason, EventKind, Random, World};
-use consensus_engine::{Scenario, Session, Verb};
+use consensus_engine::session::Session;
 use consensus_position::raft::{history::Leadership, script::Script};
 use consensus_position::{Entry, Leader, Logs, Panel, Position, Run, ScriptError, Server, Term};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Scenario, Verb};
+use consensus_simulation::simulation::{EndReason, EventKind, Random, World};
 use std::collections::BTreeSet;
 
 type Log = Vec<Term>;

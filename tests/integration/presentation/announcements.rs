@@ -4,14 +4,14 @@
 use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::lesson::{Answer, Answers, Exercise};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Condition, Verb, library, link};
 use consensus_engine::session::Session;
 use consensus_player::player::Announcer;
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
 use consensus_presentation::learning::course::{Activity, LessonProgress};
 use consensus_presentation::learning::right_answer::RightAnswer;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Condition, Verb, library, link};
 use consensus_views::setup;
 use test_support::ensure;
 

@@ -2,14 +2,14 @@
 //! over. A challenge is *fair* if its solution meets the goal and doing nothing does not.
 
 use consensus_engine::learning::{Challenge, grade};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, LEADER, Model, Scenario, Scheduler, Verb, default_scenario, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
 use consensus_presentation::authoring::challenge::{self, GROUPS, Goal, Review, words};
 use consensus_presentation::authoring::{Draft, History};
 use consensus_presentation::homework::{Handout, Source};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, LEADER, Model, Scenario, Scheduler, Verb, default_scenario, library};
+use consensus_simulation::simulation::Random;
 use consensus_views::setup;
 use std::collections::BTreeSet;
 use test_support::cases::{Case, cases};
@@ -328,7 +328,7 @@ fn marking_says_which_challenge_the_links_name() {
     use consensus_engine::learning::class::Table;
     use consensus_presentation::marks::Class;
     let authored = Challenge::from_json(&no_leader().text().unwrap()).unwrap();
-    let link = consensus_engine::scenario::link::try_encode(&authored.solved().unwrap()).unwrap();
+    let link = consensus_simulation::scenario::link::try_encode(&authored.solved().unwrap()).unwrap();
     let table = Table::read(format!("Ada,https://a.org/?challenge={}{link}", authored.id).as_bytes()).unwrap();
     let doubt = |offered: Option<Challenge>| Class::new(table.clone(), offered.into_iter().map(Into::into)).doubt(None);
     assert!(doubt(None).unwrap().contains("a challenge on Raft with 5 nodes, which this browser does not have"));

@@ -1,11 +1,11 @@
 //! Tests the progress meters and messages for a challenge whose goal must hold for some duration.
 
 use consensus_engine::learning::{Challenge, grade};
-use consensus_engine::scenario::{Action, link};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
 use consensus_presentation::learning::course::Activity;
 use consensus_presentation::learning::meter::{meters, play_hint};
+use consensus_simulation::scenario::{Action, link};
 use serde_json::{Value, json};
 use std::rc::Rc;
 

@@ -1,10 +1,10 @@
 //! Tests how typed numbers, settings and commands are read.
 
-use consensus_engine::Session;
-use consensus_engine::protocol::SettingValue;
+use consensus_engine::session::Session;
 use consensus_narration::command::input::{self, CommandError};
 use consensus_presentation::forms::number::{NumberError, NumberFormat};
 use consensus_presentation::forms::settings::{Conflict, NoEffect};
+use consensus_protocols::protocol::SettingValue;
 use consensus_views::setup::{self, setting_words as words};
 
 const MS: NumberFormat = NumberFormat::whole(1, 2_000_000).with_unit("ms");
@@ -60,7 +60,7 @@ fn a_conflict_between_settings_names_their_fields() {
 
 #[test]
 fn the_remedy_for_a_loss_without_effect_changes_the_run() {
-    let hash = |scenario: &consensus_engine::Scenario, loss_ppm| {
+    let hash = |scenario: &consensus_simulation::scenario::Scenario, loss_ppm| {
         let mut scenario = scenario.clone();
         scenario.network.loss_ppm = loss_ppm;
         let mut session = Session::try_new(scenario).unwrap();

@@ -1,6 +1,6 @@
 //! Checks the rules about imports that the compiler does not enforce.
 
-use consensus_engine::registry;
+use consensus_protocols::protocols::registry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 

@@ -4,13 +4,13 @@
 use consensus_engine::evaluation::holds;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson, solution};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::learning::course::{Activity, Why, pages};
 use consensus_presentation::learning::help::{Helped, Offer, moves};
 use consensus_presentation::learning::rejection;
 use consensus_presentation::learning::right_answer::RightAnswer;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::protocols::broadcast::held_back;
 use serde_json::{Value, json};
 use std::path::Path;
@@ -154,7 +154,7 @@ fn a_command_that_all_have_but_nobody_has_committed_is_not_a_dead_end() {
     solution::play(&mut session, &steps).unwrap();
     // Deliver both at once, so that no message is in flight while both replies to “two” wait for disk writes.
     let with_two: Vec<u32> = session.world().oldest_first(|_| true).map(|(_, flight)| flight.id).collect();
-    assert!(with_two.into_iter().all(|id| session.act(consensus_engine::scenario::Action::DeliverMessage { id })));
+    assert!(with_two.into_iter().all(|id| session.act(consensus_simulation::scenario::Action::DeliverMessage { id })));
     assert_eq!(session.world().in_flight().count(), 0);
     assert_eq!(dead_end(&activity, &session, &mut Vec::new()), None);
 }

@@ -2,15 +2,15 @@
 //! run is presented as a figure.
 
 use consensus_engine::evaluation::holds;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Condition, Count, Model, Pattern, Scenario, Verb, link};
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Request};
 use consensus_player::player::Player;
 use consensus_player::player::changes;
 use consensus_player::player::{Caption, figure_headline, link_before_first_fault, outcome};
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Condition, Count, Model, Pattern, Scenario, Verb, link};
 use consensus_views::protocols::broadcast::held_back;
 use consensus_views::setup;
 use serde_json::{Value, json};

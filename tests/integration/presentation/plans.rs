@@ -3,7 +3,6 @@
 use consensus_engine::learning::Collection;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::{Deck, DeckEntry, PlainSlide, Slide};
-use consensus_engine::scenario::link;
 use consensus_engine::session::Session;
 use consensus_figures::figure::Request;
 use consensus_narration::headline::Headline;
@@ -11,6 +10,7 @@ use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
 use consensus_presentation::collection::Part;
 use consensus_presentation::deck::{PrintedSlide, under_title};
+use consensus_simulation::scenario::link;
 use consensus_views::setup;
 use serde_json::{Value, json};
 use std::fs;

@@ -1,9 +1,10 @@
 //! Tests playback of the run that leads to a *position*, a cluster state typed as text.
 
-use consensus_engine::{Scenario, Session};
+use consensus_engine::session::Session;
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
 use consensus_position::{Effort, Position, answer};
+use consensus_simulation::scenario::Scenario;
 
 #[test]
 fn playing_skips_the_wait_for_the_clients() {

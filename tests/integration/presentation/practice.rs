@@ -9,15 +9,15 @@ use test_support::effort::TestEffort;
 use test_support::generated;
 
 use consensus_engine::learning::practice;
-use consensus_engine::scenario::{Model, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EventKind;
 use consensus_narration::algorithm::{Access, Algorithm};
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
 use consensus_position::{Effort, Event, Facts, Position, answer};
 use consensus_presentation::practice::{Cell, KINDS, Kind, Question, Row};
 use consensus_presentation::practice::{Posed, pose};
+use consensus_simulation::scenario::{Model, link};
+use consensus_simulation::simulation::EventKind;
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::past::Past;

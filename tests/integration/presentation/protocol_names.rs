@@ -1,6 +1,6 @@
 //! Checks that shared code queries a protocol's model or view, and never branches on its name.
 
-use consensus_engine::registry;
+use consensus_protocols::protocols::registry;
 use std::path::{Path, PathBuf};
 
 /// Paths outside the protocols' folders that may name a protocol. They choose one for their content, name a kind of

@@ -63,8 +63,8 @@ fn informal_words_appear_only_with_the_technical_term() {
 
 #[test]
 fn each_variable_in_the_pseudocode_is_one_word() {
-    use consensus_engine::protocol::pseudocode::Declared;
-    for protocol in consensus_engine::protocols::registry::ALL {
+    use consensus_protocols::protocol::pseudocode::Declared;
+    for protocol in consensus_protocols::protocols::registry::ALL {
         let Some(pseudocode) = protocol.pseudocode() else { continue };
         let all = pseudocode.declarations();
         let variables = all.iter().filter(|declared| matches!(declared.kind, Declared::Durable | Declared::Volatile));

@@ -1,10 +1,10 @@
 //! Checks that the stage shows what its text talks about, also in a bad network and in a low window.
 
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Model, Scenario, Verb};
 use consensus_player::network_panel::Failover;
 use consensus_player::player::Player;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Model, Scenario, Verb};
 use consensus_stage::detail::Detail;
 use consensus_stage::evidence::Evidence;
 use consensus_stage::layout::{Content, Layout, NoteKind, Room, layout};

@@ -1,12 +1,12 @@
 //! Checks that the stage shows the whole log, and only the detail that matters, in the windows that people use.
 
 use crate::load::{LAPTOP, ROOMS, frame, frame_with, leader, perform, play, player};
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Lateness, Scenario, Verb, library};
 use consensus_narration::command::words::describe_clients;
 use consensus_narration::headline::brief::{Brief, TextBox};
 use consensus_player::player::Player;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Lateness, Scenario, Verb, library};
 use consensus_stage::detail::{Detail, Topic};
 use consensus_stage::layout::{Board, Layout, NoteKind, Part, Row};
 use consensus_views::colour;

@@ -1,14 +1,14 @@
 //! Tests the two lines of text that name the messages in flight. Each describes a *wave*, a group of messages of one
 //! kind. The lines must agree with the trace, and stay long enough to be read.
 
-use consensus_engine::protocol::{FieldValue, NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Random, World};
-use consensus_engine::trace::{TraceMessage, Tracer};
 use consensus_player::player::{Player, SPEEDS};
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::{FieldValue, NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Scenario, Verb};
+use consensus_simulation::simulation::{Random, World};
+use consensus_simulation::trace::{TraceMessage, Tracer};
 use consensus_stage::layout::{Content, Layout, Mark, Room, layout, text_width};
 use consensus_stage::signs::Glyph;
 use consensus_stage::traffic::Traffic;

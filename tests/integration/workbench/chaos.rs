@@ -2,16 +2,18 @@
 //! panic.
 
 use crate::fake;
-use consensus_engine::checker::answer::ask_from;
-use consensus_engine::checker::cluster::{ClusterBounds, Origin, Question};
-use consensus_engine::checker::{Bounds, Order};
-use consensus_engine::erased::program::Source;
+use consensus_checker::checker::answer::ask_from;
+use consensus_checker::checker::cluster::{ClusterBounds, Origin, Question};
+use consensus_checker::checker::{Bounds, Order};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
-use consensus_engine::{NodeId, fingerprint, swarm};
 use consensus_narration::details::Details;
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_protocols::erased::program::Source;
+use consensus_protocols::fingerprint;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::Random;
 use consensus_workbench::{Scope, Trial, TrialOptions, load};
 use serde_json::{Value, json};
 use test_support::effort::TestEffort;

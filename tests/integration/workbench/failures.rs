@@ -2,14 +2,15 @@
 //! (`swarm`) and the model checker both report it.
 
 use crate::fake::{self, answering, played, scenario};
-use consensus_engine::checker::answer::try_ask;
-use consensus_engine::checker::cluster::Question;
-use consensus_engine::checker::{Bounds, Order};
-use consensus_engine::erased::program::{NO_FAILURE, Source};
-use consensus_engine::scenario::Verb;
+use consensus_checker::checker::answer::try_ask;
+use consensus_checker::checker::cluster::Question;
+use consensus_checker::checker::{Bounds, Order};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
-use consensus_engine::{NodeId, swarm};
+use consensus_protocols::erased::program::{NO_FAILURE, Source};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Verb;
+use consensus_simulation::simulation::EndReason;
 use consensus_workbench::{activity, load};
 use serde_json::{Value, json};
 

@@ -1,9 +1,9 @@
 //! A fake JavaScript interpreter. Its "code" is a protocol description in JSON, whose field `behaviour` selects the
 //! Rust function that handles calls.
 
-use consensus_engine::erased::program::Source;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
+use consensus_protocols::erased::program::Source;
+use consensus_simulation::scenario::Scenario;
 use consensus_workbench::{Interpreter, Trial, TrialOptions, Verdict, install, load};
 use serde_json::{Value, json};
 use std::cell::Cell;

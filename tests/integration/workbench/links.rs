@@ -2,9 +2,9 @@
 //! deterministically.
 
 use crate::fake::{self, USES, answering, dictator_with, played};
-use consensus_engine::properties::Status;
-use consensus_engine::scenario::{Recording, Scenario, link, program};
 use consensus_engine::session::Session;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Recording, Scenario, link, program};
 use consensus_workbench::{activity, allow, submission};
 use serde_json::json;
 use std::thread;

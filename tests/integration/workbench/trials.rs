@@ -3,9 +3,9 @@
 
 use crate::exercises::exercise;
 use crate::fake::{self, answering, dictator_with, verdict};
-use consensus_engine::properties::Status;
-use consensus_engine::scenario::{Verb, link};
 use consensus_engine::session::Session;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Verb, link};
 use consensus_workbench::{Exercise, Scope, Stage, Trial, TrialOptions, Verdict, initial_recording};
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 //! Gives each protocol its own seeds, so that adding a protocol does not change the random cases of the others.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Model;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Model;
 
 /// Consecutive seeds go to these protocols in turn. Do not extend the list: any other protocol in the registry is
 /// tested with the seeds of the first one.

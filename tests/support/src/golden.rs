@@ -1,10 +1,10 @@
 //! Replays the golden recordings: fixed runs whose event counts and trace hashes must never change. The native test and
 //! the browser test share this module, so both check the same expected values.
 
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Recording, library, link};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::swarm;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Recording, library, link};
 
 /// The expected results, one `NAME = EVENTS HASH` per line. A name is `library STEM`, `swarm PROTOCOL SEED` or `link
 /// #v1.…`.

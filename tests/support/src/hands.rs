@@ -2,12 +2,12 @@
 
 use crate::cases::Case;
 use crate::players::player_of;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Scenario};
-use consensus_engine::simulation::{Random, World};
 use consensus_player::controls::menu::{Choice, Effect, Menu, Target, bulk_choices};
 use consensus_player::player::changes::{Outcome, act_together, start_blank};
 use consensus_player::player::{Player, take_over};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Scenario};
+use consensus_simulation::simulation::{Random, World};
 use consensus_views::setup;
 
 pub fn node(number: u8) -> Target {

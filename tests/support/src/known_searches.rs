@@ -1,9 +1,9 @@
 //! Exhaustive searches and their counts, which are equal natively, on any number of threads, and in a browser.
 
-use consensus_engine::checker::answer::{self, Answer};
-use consensus_engine::checker::cluster::{Origin, Question};
-use consensus_engine::checker::{Bounds, Order, StopReason, request};
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::answer::{self, Answer};
+use consensus_checker::checker::cluster::{Origin, Question};
+use consensus_checker::checker::{Bounds, Order, StopReason, request};
+use consensus_simulation::scenario::Scenario;
 
 /// A scenario with bounds and the counts of its search: distinct states, generated states, depth.
 pub struct Known {

@@ -7,8 +7,8 @@
 //! its action is enabled, as TLC counts: `Phase2a` once for every quorum, and for every message of it, that allows the
 //! value.
 
-use consensus_engine::checker::{Model, ModelProperty, Steps};
-use consensus_engine::fingerprint::scramble;
+use consensus_checker::checker::{Model, ModelProperty, Steps};
+use consensus_protocols::fingerprint::scramble;
 
 /// The number of acceptors in a search.
 pub const ACCEPTORS: u8 = 3;

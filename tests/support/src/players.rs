@@ -1,9 +1,9 @@
 //! Creates players for tests.
 
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::setup;
 
 pub fn player_of(scenario: &Scenario) -> Player {

@@ -1,7 +1,7 @@
 //! Random diagrams of broadcasts. The tests of their drawing use them too.
 
-use consensus_engine::simulation::Random;
 use consensus_position::{Diagram, Event, Process};
+use consensus_simulation::simulation::Random;
 
 /// Returns the diagram of a random execution. Messages overtake each other, are held back, repeated or lost, and processes crash.
 pub fn possible(seed: u64) -> Diagram {

@@ -4,16 +4,16 @@
 use crate::cases::Case;
 use crate::hands;
 use crate::witness::Witness;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Links, Model, Scenario, Verb, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Random, World};
 use consensus_narration::details::Details;
 use consensus_narration::headline::summary::Summary;
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::player::take_over;
 use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Links, Model, Scenario, Verb, link};
+use consensus_simulation::simulation::{Random, World};
 use consensus_views::setup;
 
 /// What the page shows at one moment, and the run behind it.

@@ -1,8 +1,8 @@
 //! Records crashes, deliveries and node states after each event of a run, as the ground truth for checking what the
 //! page says.
 
-use consensus_engine::protocol::{Command, LivenessCondition, NodeId, NodeSet, Problem};
-use consensus_engine::simulation::{EventKind, MessageStatus, World};
+use consensus_protocols::protocol::{Command, LivenessCondition, NodeId, NodeSet, Problem};
+use consensus_simulation::simulation::{EventKind, MessageStatus, World};
 use std::collections::BTreeMap;
 
 /// A command that a node has delivered.

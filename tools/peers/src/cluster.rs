@@ -1,6 +1,6 @@
 //! A small discrete-event simulator that benchmarks other consensus libraries under the same workload as ours.
 
-use consensus_engine::simulation::Random;
+use consensus_simulation::simulation::Random;
 use std::collections::BTreeMap;
 
 const NODES: usize = 5;

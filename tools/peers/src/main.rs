@@ -13,7 +13,7 @@ mod playground;
 mod raft_rs;
 mod search;
 
-use consensus_engine::checker::two_phase::TwoPhase;
+use consensus_checker::checker::two_phase::TwoPhase;
 use std::time::{Duration, Instant};
 use test_support::paxos_tla::{Paxos, Rule};
 

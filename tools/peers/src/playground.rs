@@ -2,10 +2,10 @@
 //! model-checking run.
 
 use crate::cluster::{END_US, PROPOSAL_US};
-use consensus_engine::checker::cluster::Question;
-use consensus_engine::checker::{Bounds, Order, answer};
-use consensus_engine::scenario::{Scenario, Step, Verb};
-use consensus_engine::simulation::{Options, World};
+use consensus_checker::checker::cluster::Question;
+use consensus_checker::checker::{Bounds, Order, answer};
+use consensus_simulation::scenario::{Scenario, Step, Verb};
+use consensus_simulation::simulation::{Options, World};
 use std::sync::Arc;
 
 const SIMULATION_SCENARIO: &str = r#"{

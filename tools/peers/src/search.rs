@@ -1,7 +1,7 @@
 //! Runs a breadth-first search of the same model with this project's model checker and with Stateright, to compare
 //! their speed.
 
-use consensus_engine::checker::{Bounds, Model, Order, Search, Steps};
+use consensus_checker::checker::{Bounds, Model, Order, Search, Steps};
 use stateright::{Checker, Model as _, Property};
 use std::fmt::Debug;
 use std::hash::Hash;

@@ -8,8 +8,8 @@ use crate::input;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
 use anyhow::{Context, Result, bail};
-use consensus_engine::audit::{Finding, Log, MAX_BYTES, Names, Reader, Report, Suspicion, UnknownName, Verdict};
-use consensus_engine::english::pluralize;
+use consensus_audit::{Finding, Log, MAX_BYTES, Names, Reader, Report, Suspicion, UnknownName, Verdict};
+use consensus_simulation::english::pluralize;
 
 /// Check the message log of your own Raft implementation, and report the first event that breaks a rule
 #[derive(clap::Args)]

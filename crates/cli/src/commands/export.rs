@@ -9,8 +9,8 @@ use crate::input::Source;
 use crate::numbers::number;
 use crate::{output, pdf, png};
 use anyhow::{Context, Result, bail};
-use consensus_engine::scenario::bounds;
-use consensus_figures::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, printing};
+use consensus_figures::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM};
+use consensus_simulation::scenario::bounds;
 use std::io::{IsTerminal, stdout};
 use std::path::{Path, PathBuf};
 
@@ -208,7 +208,7 @@ fn save_figure(figure: &Figure<'_>, format: Format, path: Option<&Path>) -> Resu
         Format::Svg => save(figure.svg().as_bytes(), path)?,
         Format::Png => save(&png::render(&figure.svg())?, path)?,
         Format::Pdf => {
-            let document = printing::document(figure);
+            let document = figure.document();
             save_pdf(std::slice::from_ref(document), &document.title, path)?;
         }
         Format::Mermaid => return save(figure.mermaid()?.as_bytes(), path),
@@ -220,7 +220,7 @@ fn save_figure(figure: &Figure<'_>, format: Format, path: Option<&Path>) -> Resu
 /// Saves the slides as one PDF. For other formats, saves one numbered file per slide and prints its name.
 fn save_slides(slides: &Slides, title: &str, format: Format, path: Option<&Path>) -> Result<()> {
     if format == Format::Pdf {
-        save_pdf(printing::documents(slides), title, path)?;
+        save_pdf(slides.documents(), title, path)?;
     } else {
         let path =
             path.context("--each-beat: expected --output with a name for the numbered files, or --format pdf")?;
@@ -243,7 +243,11 @@ fn numbered_path(path: &Path, number: usize, count: usize) -> PathBuf {
     path.with_file_name(name).with_added_extension(path.extension().unwrap_or_default())
 }
 
-pub(super) fn save_pdf(documents: &[printing::Document], title: &str, path: Option<&Path>) -> Result<()> {
+pub(super) fn save_pdf(
+    documents: &[consensus_figures::figure::Document],
+    title: &str,
+    path: Option<&Path>,
+) -> Result<()> {
     let (bytes, advice) = pdf::write(documents, title)?;
     save(&bytes, path)?;
     advice.iter().for_each(output::notice);

@@ -4,7 +4,7 @@ use crate::exit::Exit;
 use crate::input::{self, Source};
 use crate::output::print;
 use anyhow::Result;
-use consensus_engine::report;
+use consensus_simulation::report;
 
 /// Print a run's history of client operations as JSON lines
 #[derive(clap::Args)]

@@ -17,9 +17,9 @@ use consensus_engine::learning::grade::{grade, grade_claim};
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_engine::learning::{Deck, DeckEntry, Slide};
-use consensus_engine::scenario::{bounds, json, link};
 use consensus_engine::session::Session;
 use consensus_presentation::collection::{Find, Name, Part};
+use consensus_simulation::scenario::{bounds, json, link};
 use serde_json::Value;
 
 /// Validate lessons, challenges and courses by simulating their runs and solutions

@@ -7,7 +7,7 @@ use crate::numbers::number;
 use crate::output::{notice, print, write};
 use crate::progress::StatusLine;
 use anyhow::Result;
-use consensus_engine::properties::linearizable::{
+use consensus_simulation::properties::linearizable::{
     self, DEFAULT_STEPS, History, Judge, MAX_BYTES, Options, Order, Witness,
 };
 use indicatif::HumanCount;
@@ -68,8 +68,8 @@ fn parse_history(bytes: Vec<u8>, arguments: &Arguments) -> Result<History> {
     if let Some(initial) = &arguments.initial {
         options.set_initial(initial);
     }
-    let bytes = consensus_engine::input::unpacked(bytes, MAX_BYTES)?;
-    Ok(linearizable::parse_with(&consensus_engine::input::text(&bytes)?, &options)?)
+    let bytes = consensus_simulation::input::unpacked(bytes, MAX_BYTES)?;
+    Ok(linearizable::parse_with(&consensus_simulation::input::text(&bytes)?, &options)?)
 }
 
 fn describe_progress(search: linearizable::Progress) -> String {

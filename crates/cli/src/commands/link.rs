@@ -5,8 +5,8 @@ use crate::input::Source;
 use crate::numbers::number;
 use crate::output::print;
 use anyhow::Result;
-use consensus_engine::scenario::{bounds, link};
 use consensus_presentation::position::runs::opened_at;
+use consensus_simulation::scenario::{bounds, link};
 
 /// Print a link that opens a scenario in the playground
 #[derive(clap::Args)]

@@ -3,8 +3,8 @@
 use crate::exit::Exit;
 use crate::output::print;
 use anyhow::Result;
-use consensus_engine::catalogue;
-use consensus_engine::scenario::library;
+use consensus_simulation::catalogue;
+use consensus_simulation::scenario::library;
 
 /// Print all protocols with their variants, settings and properties as JSON
 #[derive(clap::Args)]

@@ -5,10 +5,10 @@ use super::export::{self, Format};
 use crate::exit::Exit;
 use crate::{input, output, png};
 use anyhow::{Result, bail};
-use consensus_engine::scenario::bounds;
 use consensus_presentation::position::address;
 use consensus_presentation::position::figure::{Sheet, Shows, sheet};
 use consensus_presentation::position::report::Report;
+use consensus_simulation::scenario::bounds;
 use std::path::{Path, PathBuf};
 
 /// Check whether a state written as text (Raft logs, Paxos acceptors or a broadcast diagram) can occur, and what it

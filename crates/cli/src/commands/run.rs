@@ -9,12 +9,12 @@ use crate::output::{notice, print, print_json};
 use crate::progress::StatusLine;
 use anyhow::{Result, bail};
 use consensus_engine::evaluation;
-use consensus_engine::replay::FaultSchedule;
-use consensus_engine::report::StreamedReport;
-use consensus_engine::scenario::{Condition, bounds};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EndReason, World};
 use consensus_presentation::forms::settings::NoEffect;
+use consensus_simulation::replay::FaultSchedule;
+use consensus_simulation::report::StreamedReport;
+use consensus_simulation::scenario::{Condition, bounds};
+use consensus_simulation::simulation::{EndReason, World};
 use consensus_views::blame::Culprit;
 use consensus_views::setup::setting_words;
 

@@ -4,8 +4,8 @@ use crate::exit::Exit;
 use crate::input::Source;
 use crate::output::print;
 use anyhow::{Result, bail};
-use consensus_engine::scenario::bounds;
 use consensus_engine::session::{ScriptError, Session};
+use consensus_simulation::scenario::bounds;
 
 const ADVICE: &str = "To keep the run exactly, save its link in a file, which the page and these commands can open. \
     To edit it, print its scenario with --without-changes and add steps to the script; `consensus run` lists the \

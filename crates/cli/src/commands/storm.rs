@@ -7,14 +7,14 @@ use crate::input::{self, Source};
 use crate::output::{notice, print};
 use anyhow::{Context, Result, bail};
 use consensus_engine::comparison::{self, ProtocolResult};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::Problem;
-use consensus_engine::protocols::registry;
-use consensus_engine::report::INCONCLUSIVE;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
 use consensus_player::compare::with_same_faults;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::Problem;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::report::INCONCLUSIVE;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::EndReason;
 
 /// Run one scenario on several protocols and compare them in a table
 #[derive(clap::Args)]

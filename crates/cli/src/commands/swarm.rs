@@ -7,13 +7,13 @@ use crate::numbers::number;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
 use anyhow::{Context, Result};
-use consensus_engine::english::pluralize;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::Problem;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Scenario;
-use consensus_engine::swarm::{self, Failure};
+use consensus_checker::swarm::{self, Failure};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::Problem;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::english::pluralize;
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario::Scenario;
 
 /// The command stops after this many failures.
 const MAX_FAILURES: u32 = 10;

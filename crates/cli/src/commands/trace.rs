@@ -5,8 +5,8 @@ use crate::input::{self, Source};
 use crate::output;
 use anyhow::{Result, bail};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
-use consensus_engine::trace::JsonLines;
+use consensus_simulation::simulation::EndReason;
+use consensus_simulation::trace::JsonLines;
 
 /// Print every event of a run, with its messages and their fields, as JSON lines
 #[derive(clap::Args)]

@@ -9,7 +9,8 @@ mod page;
 mod truetype;
 
 use anyhow::Result;
-use consensus_figures::figure::printing::{Document, Size, printable};
+use consensus_figures::figure::{Document, Size};
+use consensus_views::text::printable;
 use font::Font;
 use pdf_writer::{Filter, Name, Pdf, Rect, Ref, Stream, TextStr};
 use std::collections::BTreeSet;

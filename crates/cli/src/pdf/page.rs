@@ -2,8 +2,10 @@
 
 use super::font::Font;
 use consensus_figures::drawing::{Align, Form, Ink, Path, PathCommand, Shape, Style, Text};
-use consensus_figures::figure::printing::{self as figure, Document, FAINT, SHADE, printable};
+use consensus_figures::figure::Document;
+use consensus_figures::figure::palette::{self, FAINT, SHADE};
 use consensus_views::geometry::{Point, Rect};
+use consensus_views::text::printable;
 use pdf_writer::{Content, Name, Str};
 
 /// The names of the regular and the bold font among the resources of a page.
@@ -64,11 +66,11 @@ impl Painter<'_> {
         } else if style.fill == Some(Ink::Shade) && style.stroke.is_none() {
             self.content.set_parameters(shade);
         }
-        if let Some([red, green, blue]) = figure::fill(style).map(rgb) {
+        if let Some([red, green, blue]) = palette::fill(style).map(rgb) {
             self.content.set_fill_rgb(red, green, blue);
         }
         if let Some(stroke) = style.stroke {
-            let [red, green, blue] = rgb(figure::colour(stroke.ink));
+            let [red, green, blue] = rgb(palette::colour(stroke.ink));
             self.content.set_stroke_rgb(red, green, blue).set_line_width(stroke.width as f32);
             self.content.set_dash_pattern(stroke.dashes.iter().map(|length| *length as f32), 0.0);
         }
@@ -119,7 +121,7 @@ impl Painter<'_> {
             Align::Right => size * width,
         };
         let x = text.anchor().x as f32 - align_offset;
-        let y = figure::baseline(text, whole_pixels) as f32;
+        let y = text.baseline(whole_pixels) as f32;
         self.content.begin_text().set_font(FONTS[weight], size).set_text_matrix([1.0, 0.0, 0.0, -1.0, x, y]);
         self.content.show(Str(&codes)).end_text();
     }

@@ -95,7 +95,8 @@ fn each_command_has_its_own_help() {
 
 #[test]
 fn the_version_names_the_program_and_the_engine() {
-    let expected = format!("consensus {} (engine {})\n", env!("CARGO_PKG_VERSION"), consensus_engine::scenario::ENGINE);
+    let expected =
+        format!("consensus {} (engine {})\n", env!("CARGO_PKG_VERSION"), consensus_simulation::scenario::ENGINE);
     assert_eq!(run_ok(&["--version"]), expected);
 }
 

@@ -1,8 +1,8 @@
 //! Tests `consensus check`, the model checker: exhaustive search, random walks and their bounds.
 
 use super::*;
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::SettingValue;
+use consensus_protocols::protocol::SettingValue;
+use consensus_simulation::properties::Status;
 
 /// With `--at`, the counterexample and its link share the original run's events up to that event.
 #[test]

@@ -27,7 +27,8 @@ fn class(table: &str) -> [String; 3] {
         let wrong = consensus_engine::learning::Challenge::from_json(
             &std::fs::read_to_string(fixture("challenge.json")).unwrap(),
         );
-        let wrong = consensus_engine::scenario::link::try_encode(&wrong.unwrap().open().unwrap().recording()).unwrap();
+        let wrong =
+            consensus_simulation::scenario::link::try_encode(&wrong.unwrap().open().unwrap().recording()).unwrap();
         let solution = |path: String| run_ok(&["grade", &path, "--solution"]).trim().to_owned();
         [solution(fixture("challenge.json")), wrong, solution(challenge("one-slow-node"))]
     });
@@ -37,7 +38,7 @@ fn class(table: &str) -> [String; 3] {
         None => part.to_owned(),
     };
     let text = table.replace("RIGHT", &LINKS[0]).replace("WRONG", &LINKS[1]).replace("OTHER", &LINKS[2]);
-    let name = table.bytes().fold(0, |hash, byte| consensus_engine::fingerprint::scramble(hash ^ u64::from(byte)));
+    let name = table.bytes().fold(0, |hash, byte| consensus_protocols::fingerprint::scramble(hash ^ u64::from(byte)));
     let text: String = text.split('{').map(personal).collect();
     [path.clone(), "--submissions".to_owned(), file(&format!("columns-{name}.csv"), text)]
 }

@@ -1,7 +1,7 @@
 //! Tests `consensus explain`, which prints the causal past of an event.
 
 use super::*;
-use consensus_engine::simulation::EventKind;
+use consensus_simulation::simulation::EventKind;
 use std::collections::BTreeSet;
 
 /// Computes the causal past from its definition: all events that lead to `event` through messages, timers or the order

@@ -2,7 +2,7 @@
 //! tests cover the parsing rules themselves.
 
 use super::*;
-use consensus_engine::scenario::link;
+use consensus_simulation::scenario::link;
 
 fn fixture(name: &str) -> String {
     repository(&format!("tests/integration/engine/files/cases/{name}"))

@@ -4,8 +4,8 @@
 use super::*;
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::Stamp;
-use consensus_engine::scenario::link;
 use consensus_presentation::homework::{Instances, Sheet, Student, id_key, instance, student_of};
+use consensus_simulation::scenario::link;
 use std::rc::Rc;
 
 fn json_of(path: &str) -> Value {
@@ -175,7 +175,7 @@ fn each_instance_of_a_handout_is_solvable_and_fits_its_mission() {
     for seed in seeds {
         let challenge = full.with_seed(*seed);
         assert!(consensus_engine::learning::grade(&challenge, &challenge.solved().unwrap()).met, "{seed}");
-        let leads = challenge.open().unwrap().world().leadership(consensus_engine::protocol::NodeId(1)).is_some();
+        let leads = challenge.open().unwrap().world().leadership(consensus_protocols::protocol::NodeId(1)).is_some();
         assert!(leads, "the mission says that n1 leads: {seed}");
     }
     let (marker, page) = (Instances::of(&full).unwrap(), Instances::of(&student_copy).unwrap());

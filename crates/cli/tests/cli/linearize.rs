@@ -97,7 +97,7 @@ fn a_history_can_be_compressed() {
         run_err(&["linearize", &file("cut.gz", &compressed[..compressed.len() - 9])])
             .ends_with("damaged or incomplete")
     );
-    let error = consensus_engine::input::unpacked(compressed, 100).unwrap_err().to_string();
+    let error = consensus_simulation::input::unpacked(compressed, 100).unwrap_err().to_string();
     assert_eq!(error, "the file has more than 100 bytes once it is unpacked");
 }
 

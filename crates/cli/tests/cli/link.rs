@@ -1,12 +1,14 @@
 //! Tests `consensus link`, which encodes a run as a URL fragment, and passing a link instead of a file.
 
 use super::*;
-use consensus_engine::scenario::link;
-use consensus_engine::{NodeId, Recording, Verb};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::link;
+use consensus_simulation::scenario::{Recording, Verb};
 
 #[test]
 fn a_link_runs_as_its_recording_does() {
-    let scenario = consensus_engine::scenario::library::shipped("raft-split-brain").unwrap().try_scenario().unwrap();
+    let scenario =
+        consensus_simulation::scenario::library::shipped("raft-split-brain").unwrap().try_scenario().unwrap();
     let mut session = Session::try_new(scenario.clone()).unwrap();
     session.seek(700);
     session.perform(Verb::Crash { node: NodeId(2) });

@@ -28,9 +28,10 @@ mod swarm;
 mod trace;
 mod worksheet;
 
-use consensus_engine::protocols::registry;
-use consensus_engine::simulation::Event;
-use consensus_engine::{Scenario, Session};
+use consensus_engine::session::Session;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::Event;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -141,7 +142,8 @@ fn missing(path: &str) -> String {
 
 /// Returns the library's report with the field that only the streamed one has.
 fn library_report(session: &Session) -> String {
-    let streamed = serde_json::to_value(consensus_engine::report::StreamedReport::of(session.world(), None)).unwrap();
+    let streamed =
+        serde_json::to_value(consensus_simulation::report::StreamedReport::of(session.world(), None)).unwrap();
     let mut report = serde_json::to_value(session.report()).unwrap();
     report["commit_latency"] = streamed["commit_latency"].clone();
     format!("{report:#}")

@@ -217,9 +217,10 @@ fn a_failed_practice_set_with_an_unknown_id_keeps_its_share() {
     let set = json!({"version": 1, "id": "w", "title": "W", "questions": [{"kind": "raft-vote", "count": 2}], "student_id": "number"});
     let path = file("unknown-id-set.json", set.to_string());
     let found =
-        consensus_engine::scenario::link::best(&run_ok(&["grade", &path, "--solution", "--student", "7001"])).unwrap();
+        consensus_simulation::scenario::link::best(&run_ok(&["grade", &path, "--solution", "--student", "7001"]))
+            .unwrap();
     // Earlier releases reject a set with an unknown field.
-    assert_eq!(consensus_engine::scenario::link::unpack(&found).unwrap()["practice"].get("student_id"), None);
+    assert_eq!(consensus_simulation::scenario::link::unpack(&found).unwrap()["practice"].get("student_id"), None);
     let mut sheet = consensus_presentation::homework::Sheet::from_link(&found).unwrap().unwrap();
     assert_eq!(sheet.set.student_id.as_deref(), Some("number"));
     sheet.answers[0] = None;
@@ -457,7 +458,7 @@ fn filled_cells(heading: &str, rows: &[String], options: &[&str]) -> Vec<Vec<Str
     let task = challenge("unseat-a-leader");
     let right = run_ok(&["grade", &task, "--solution"]);
     let untouched = Challenge::from_json(&std::fs::read_to_string(&task).unwrap()).unwrap().open().unwrap();
-    let wrong = consensus_engine::scenario::link::try_encode(&untouched.recording()).unwrap();
+    let wrong = consensus_simulation::scenario::link::try_encode(&untouched.recording()).unwrap();
     let line = |(n, row): (u32, &String)| {
         let row = row.replace("RIGHT", right.trim()).replace("WRONG", &wrong);
         format!("Participant {n},{},{row}\n", ["Ada", "Bob", "Cy", "Di", "Ed", "Flo"][n as usize])

@@ -37,7 +37,8 @@ fn the_link_gives_the_same_answer_and_stands_for_the_run() {
     assert_eq!(run_ok(&["link", &link]).trim(), report["run"]);
     assert_eq!(run_ok(&["link", &file("position-in-a-file.txt", &link)]).trim(), report["run"]);
     let session =
-        Session::open(consensus_engine::scenario::link::decode(report["run"].as_str().unwrap()).unwrap().0).unwrap();
+        Session::open(consensus_simulation::scenario::link::decode(report["run"].as_str().unwrap()).unwrap().0)
+            .unwrap();
     let reached = consensus_position::Position::capture(session.world()).unwrap().to_string();
     assert!(reached.starts_with("raft\nn0: 1 1 2\nn1: 1 1\nn2: 1\n"), "{reached}");
     assert_eq!(outcome(&["run", "--brief", report["remarks"][1]["run"].as_str().unwrap()]).0, 0);

@@ -1,7 +1,7 @@
 //! Tests `consensus run`, which simulates a scenario and prints a JSON report.
 
 use super::*;
-use consensus_engine::report::StreamedReport;
+use consensus_simulation::report::StreamedReport;
 
 #[test]
 fn a_brief_report_has_about_forty_lines() {
@@ -60,12 +60,12 @@ fn a_violated_property_exits_with_3() {
         .find_map(|seed| {
             let variant = info.variants[0].id;
             let outcome =
-                consensus_engine::swarm::examine(&consensus_engine::swarm::generate(info, variant, seed)).ok()?;
+                consensus_checker::swarm::examine(&consensus_checker::swarm::generate(info, variant, seed)).ok()?;
             let safety = outcome.result.failure.filter(|failure| failure.event.is_some())?;
             Some((safety.property, seed))
         })
         .unwrap();
-    let scenario = consensus_engine::swarm::generate(info, info.variants[0].id, seed);
+    let scenario = consensus_checker::swarm::generate(info, info.variants[0].id, seed);
     let path = file("violated.json", scenario.to_json().as_bytes());
     let output = execute(&["run", &path]);
     assert_eq!(output.status.code(), Some(3));

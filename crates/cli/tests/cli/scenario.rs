@@ -1,8 +1,9 @@
 //! Tests `consensus scenario`, which converts a link to a scenario file that reproduces its run.
 
 use super::*;
-use consensus_engine::scenario::{Action, Stop, link};
-use consensus_engine::{NodeId, Verb};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Verb;
+use consensus_simulation::scenario::{Action, Stop, link};
 
 /// Runs `session` to its end, and returns its events with their times set to zero.
 fn untimed_events(mut session: Session) -> Vec<Event> {
@@ -12,7 +13,8 @@ fn untimed_events(mut session: Session) -> Vec<Event> {
 
 #[test]
 fn a_link_becomes_a_scenario_file() {
-    let scenario = consensus_engine::scenario::library::shipped("raft-split-brain").unwrap().try_scenario().unwrap();
+    let scenario =
+        consensus_simulation::scenario::library::shipped("raft-split-brain").unwrap().try_scenario().unwrap();
     let written = |session: &Session| execute(&["scenario", &link::try_encode(&session.recording()).unwrap()]);
     let mut session = Session::try_new(scenario.clone()).unwrap();
     let output = written(&session);
@@ -38,7 +40,7 @@ fn a_link_becomes_a_scenario_file() {
 /// The proposals occur at arbitrary times, not only at whole milliseconds.
 #[test]
 fn a_run_with_added_proposals_becomes_a_scenario_file() {
-    let scenario = consensus_engine::scenario::library::shipped("raft-first-run").unwrap().try_scenario().unwrap();
+    let scenario = consensus_simulation::scenario::library::shipped("raft-first-run").unwrap().try_scenario().unwrap();
     let mut session =
         Session::try_new(Scenario { stop: Stop { at_us: Some(5_000_000), ..scenario.stop }, ..scenario }).unwrap();
     for number in 1..40 {

@@ -1,8 +1,8 @@
 //! Checks what the commands say about the runs in `tests/runs/`, each of which makes a wrong statement easy.
 
 use super::*;
-use consensus_engine::scenario::link;
 use consensus_narration::beats;
+use consensus_simulation::scenario::link;
 use std::ops::RangeInclusive;
 
 fn run_file(name: &str) -> String {

@@ -45,8 +45,8 @@ fn one_byzantine_node_breaks_safety_in_every_protocol_except_pbft() {
 
 #[test]
 fn storm_repeats_the_faults_that_a_link_has_recorded() {
-    use consensus_engine::protocol::NodeId;
-    use consensus_engine::scenario::{Verb, link};
+    use consensus_protocols::protocol::NodeId;
+    use consensus_simulation::scenario::{Verb, link};
     let clients = json!({ "clients": { "count": 1, "operations": 1000 }, "stop": { "at_ms": 3000 } });
     let calm = scenario("raft", partially_synchronous(), json!([]), clients);
     let mut session = Session::try_new(calm.clone()).unwrap();

@@ -20,7 +20,7 @@ fn a_swarm_is_deterministic() {
 
 #[test]
 fn plain_runs_only_the_scenario_of_each_seed() {
-    use consensus_engine::swarm::{examine, generate, generate_varied};
+    use consensus_checker::swarm::{examine, generate, generate_varied};
     let raft = registry::find("raft").unwrap();
     let [plain, varied] =
         [generate, generate_varied].map(|generator| examine(&generator(raft, "correct", 7)).unwrap().result.events);
@@ -51,8 +51,8 @@ fn the_example_of_the_manual_finds_the_flaw_of_its_variant() {
     let info = registry::find(protocol).unwrap();
     let variant = info.variants.iter().find(|candidate| candidate.id == variant).unwrap();
     let fails = |seed| {
-        let scenario = consensus_engine::swarm::generate(info, variant.id, seed);
-        let failure = consensus_engine::swarm::examine(&scenario).unwrap().result.failure;
+        let scenario = consensus_checker::swarm::generate(info, variant.id, seed);
+        let failure = consensus_checker::swarm::examine(&scenario).unwrap().result.failure;
         failure.is_some_and(|failure| failure.property == variant.breaks)
     };
     assert!((1..=runs.parse().unwrap()).any(fails));
@@ -66,6 +66,6 @@ fn a_stall_that_the_correct_protocol_shares_is_not_a_failure_of_a_variant() {
         ))
         .unwrap();
         let scenario = Scenario { variant, ..Scenario::try_from_json(file).unwrap() };
-        assert_eq!(consensus_engine::swarm::examine(&scenario).unwrap().result.failure, None, "{variant}");
+        assert_eq!(consensus_checker::swarm::examine(&scenario).unwrap().result.failure, None, "{variant}");
     }
 }

@@ -62,7 +62,7 @@ fn a_practice_set_earns_the_share_of_its_right_answers() {
     use consensus_presentation::homework::Sheet;
     let set = json!({"version": 1, "id": "week", "title": "Week", "questions": [{"kind": "fifo-deliver", "count": 3}], "pass": 3});
     let path = file("worksheet-set.json", set.to_string());
-    let found = consensus_engine::scenario::link::best(&solution(&path, "1001")).unwrap();
+    let found = consensus_simulation::scenario::link::best(&solution(&path, "1001")).unwrap();
     let mut sheet = Sheet::from_link(&found).unwrap().unwrap();
     sheet.answers[0] = None;
     let link = sheet.link();

@@ -1,8 +1,9 @@
 //! Checks that a node cannot distinguish a learner's run from the second run of a challenge, its [`Twin`].
 
 use super::challenge::Twin;
-use crate::session::{Session, describe};
+use crate::session::Session;
 use consensus_protocols::protocol::NodeId;
+use consensus_simulation::report::describe;
 use consensus_simulation::scenario::Recording;
 use consensus_simulation::simulation::{Event, EventKind, World};
 use std::collections::BTreeMap;

@@ -53,7 +53,7 @@ impl Text {
     }
 
     /// Returns the `y` of the baseline. With `whole_pixels`, it is a whole number of pixels below the anchor.
-    pub(crate) fn baseline(&self, whole_pixels: bool) -> f64 {
+    pub fn baseline(&self, whole_pixels: bool) -> f64 {
         let offset = if whole_pixels {
             ((self.size + 1.0) * WHOLE_PIXEL_BASELINE_PERCENT / 100.0).trunc()
         } else {

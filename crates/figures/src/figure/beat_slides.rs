@@ -83,6 +83,11 @@ impl Slides {
         self.documents.iter().map(svg::write).collect()
     }
 
+    /// Returns the laid-out slides in order.
+    pub fn documents(&self) -> &[Document] {
+        &self.documents
+    }
+
     /// Returns warnings and hints for the author, such as what did not fit.
     pub fn advice(&self) -> &[String] {
         &self.advice

@@ -14,9 +14,9 @@ use crate::spacetime::milestones::Milestones;
 use crate::spacetime::story;
 use crate::spacetime::transcript::Transcript;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{MilestoneKind, World};
-use consensus_engine::sorting::CompactSort;
 use consensus_narration::beats::Beat;
+use consensus_simulation::simulation::{MilestoneKind, World};
+use consensus_simulation::sorting::CompactSort;
 
 /// How far before an excerpt its causes are searched.
 const MAX_LOOKBACK_EVENTS: u32 = 600;

@@ -21,13 +21,13 @@ use crate::spacetime::episodes::{self, Attempt, Episode, Topic, words as episode
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::{NodeAction, NodeActionKind, Transcript};
 use crate::spacetime::words::WAITS;
-use consensus_engine::diagnosis::diagnose;
-use consensus_engine::diagnosis::stall::{Progress, Stall};
-use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{MilestoneKind, World};
-use consensus_engine::sorting::CompactSort;
 use consensus_narration::beats::{self, Beat, BeatClaim};
+use consensus_protocols::protocol::{Command, NodeId, Problem, Purpose};
+use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::diagnosis::stall::{Progress, Stall};
+use consensus_simulation::simulation::{MilestoneKind, World};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::protocols::narration::MessageRole;
 use consensus_views::state::run;
 use indexmap::{IndexMap, IndexSet};

@@ -9,7 +9,7 @@ use super::sheet::Sheet;
 use super::{Figure, Kind, spacetime, words};
 use crate::spacetime::columns::{Exchange, MAX_NODES};
 use crate::spacetime::episodes::Topic;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::english::upper;
 
 const MAX_LISTED_EPISODES: usize = 8;

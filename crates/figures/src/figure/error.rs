@@ -1,7 +1,7 @@
 //! The error type of figures and slides.
 
 use super::words;
-use consensus_engine::protocol::SettingsError;
+use consensus_protocols::protocol::SettingsError;
 use consensus_views::english::{joined, thousands};
 use consensus_views::text::shortened;
 

@@ -3,8 +3,8 @@
 use super::excerpt::Excerpt;
 use super::{FigureError, words};
 use crate::spacetime::content::{MarkKind, Message};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::{MessageRecord, MessageStatus, World};
 use consensus_views::labels;
 use consensus_views::state::origin::missing_rule;
 use consensus_views::text::printable;

@@ -53,9 +53,8 @@ mod excerpt;
 mod extent;
 mod mermaid;
 mod options;
-mod palette;
+pub mod palette;
 pub mod pixels;
-pub mod printing;
 mod rows;
 mod scenario_range;
 pub mod sheet;
@@ -69,17 +68,19 @@ pub mod symbol;
 pub mod words;
 
 pub use beat_slides::{MAX_SLIDES, Slides};
+pub use document::{Document, Size};
 pub use episode_figure::episode_names;
 pub use error::FigureError;
 pub use options::{Options, WIDTH_MM};
+pub use storyboard_choice::has_storyboard;
+pub use svg::inline_svg;
 
 use crate::spacetime::columns::MAX_NODES;
-use consensus_engine::protocol::{NodeId, SettingsError};
-use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
 use consensus_narration::beats;
-use document::Document;
+use consensus_protocols::protocol::{NodeId, SettingsError};
+use consensus_simulation::scenario::Recording;
+use consensus_simulation::simulation::World;
 use episode::Episodes;
 use excerpt::{Excerpt, Filter};
 use extent::{Beginning, Extent};
@@ -252,6 +253,11 @@ impl<'a> Figure<'a> {
             count if (1..=count).contains(&number) => Ok(()),
             count => Err(FigureError::EpisodeOutOfRange { count }),
         }
+    }
+
+    /// Returns the laid-out figure, drawing it on first use.
+    pub fn document(&self) -> &Document {
+        &self.drawn().0
     }
 
     /// Returns the figure as a complete SVG document. It has no style sheet, no ids and no references.

@@ -1,8 +1,8 @@
 //! The options for a figure, in addition to the basic ones in a [`Request`](super::Request).
 
 use super::{FigureError, slide};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::scenario::Recording;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_simulation::scenario::Recording;
 
 /// The minimum, maximum and default width of a space–time diagram, mm.
 pub const WIDTH_MM: (u64, u64, u64) = (80, 400, 160);

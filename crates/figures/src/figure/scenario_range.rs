@@ -9,11 +9,11 @@ use super::extent::{Beginning, Extent};
 use super::options::DEFAULT_WIDTH_MM;
 use super::sheet::Sheet;
 use super::{Options, spacetime};
-use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::MilestoneKind;
 use consensus_narration::beats::BeatClaim;
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::Scheduler;
+use consensus_simulation::simulation::MilestoneKind;
 
 /// A fault at most this long before the opening counts as the subject of the scenario, µs.
 const RECENT_FAULT_US: u64 = 1_500_000;

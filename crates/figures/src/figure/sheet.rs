@@ -6,7 +6,7 @@ use super::pixels;
 use super::symbol::{HALF_CELL, Symbol};
 use super::words;
 use crate::drawing::{Drawing, Ink, Style};
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 use consensus_views::claims::ByzantineClaim;
 use consensus_views::labels;
 use consensus_views::state::origin::missing_rule;

@@ -19,7 +19,7 @@ use super::document::{Document, Size};
 use super::sheet::{self, Page, Sheet};
 use super::{pixels, words};
 use crate::drawing::{Drawing, Ink, Style};
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 use consensus_views::text::{self, BOLD, Font, SMALL, TITLE};
 
 /// The maximum ratio of a slide's height to its smallest font size. It corresponds to 13.5 pt in PowerPoint.

@@ -5,8 +5,8 @@
 
 use super::storyboard::{self, Storyboard};
 use super::{Figure, FigureError, Moment, Options, Request};
-use consensus_engine::scenario::{Recording, library};
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Recording, library};
 
 /// How long a scenario keeps running after its script has ended, µs.
 const AFTER_SCRIPT_US: u64 = 2_000_000;

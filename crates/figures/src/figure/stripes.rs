@@ -2,7 +2,7 @@
 
 use super::pixels::{self, At};
 use crate::drawing::{Drawing, Ink, Stroke, Style};
-use consensus_engine::protocol::Problem;
+use consensus_protocols::protocol::Problem;
 use consensus_stage::descriptions;
 use consensus_views::protocols::logs::overview::{Fill, Segment, uncommitted_ranges};
 

@@ -8,11 +8,11 @@ mod slides;
 pub use slides::*;
 
 pub(super) use crate::spacetime::words::{BLOCKED, IN_FLIGHT, LOST};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::World;
 use consensus_narration::details::words::guarantee;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 use consensus_stage::words as stage;
 pub(super) use consensus_views::english::NO_OP;
 use consensus_views::english::{count, joined, seconds, thousands, upper};

@@ -1,7 +1,7 @@
 //! Lays out the space–time diagram of an imported message log: a vertical line (lane) for each node, a row for each
 //! visible event, and an arrow for each message. Lengths are in pixels.
 
-use consensus_engine::audit::{Kind, Log};
+use consensus_audit::{Kind, Log};
 use consensus_views::geometry::{Point, point};
 use consensus_views::text;
 

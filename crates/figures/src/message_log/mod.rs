@@ -13,7 +13,7 @@ pub mod words;
 pub use diagram::{Arrow, Diagram, HEAD};
 pub use selection::{PAGE, Scope, Selection};
 
-use consensus_engine::audit::{
+use consensus_audit::{
     Finding, Log, Names, NoMessagesError, ReadError, Reader, Report, UnknownMeaningError, UnknownName,
 };
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 //! indices in the log.
 
 use super::Opened;
-use consensus_engine::audit::{Kind, Log};
+use consensus_audit::{Kind, Log};
 
 /// The number of events that are shown at once.
 pub const PAGE: usize = 10;

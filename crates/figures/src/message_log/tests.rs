@@ -1,7 +1,7 @@
 //! Tests the log viewer's model: event selection, pagination, diagram layout and the mapping of unrecognised names.
 
 use super::*;
-use consensus_engine::audit::Kind;
+use consensus_audit::Kind;
 
 /// Opens a log with one event for each `(kind, sender, receiver, message type)`.
 fn open_log(messages: &[(&str, u8, u8, &str)]) -> Opened {

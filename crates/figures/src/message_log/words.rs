@@ -2,7 +2,7 @@
 //! *finding* is a proven violation of a rule, and a *suspicion* is one that the log suggests but does not prove.
 
 use super::{Opened, Scope};
-use consensus_engine::audit::{Fact, Report, Suspicion, UnknownName, Verdict};
+use consensus_audit::{Fact, Report, Suspicion, UnknownName, Verdict};
 use consensus_views::english::{count, joined, thousands};
 
 pub const ABOUT: &str = "Open the message log of your own program, and find the first broken rule of Raft.";

@@ -1,7 +1,7 @@
 //! The choices for the horizontal axis of the space–time diagram, and the user-facing text of the related controls.
 
 use super::columns::MAX_NODES;
-use consensus_engine::scenario::Scenario;
+use consensus_simulation::scenario::Scenario;
 
 /// What the horizontal axis measures.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Network partitions and cut links in a space–time diagram: where they stop a message's arrow, and where the borders
 //! between the sides of a partition are drawn. Each node is a horizontal line, and events are identified by number.
 
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::{MessageRecord, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::simulation::{MessageRecord, World};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::state::run;
 
 /// A partition or cut link that blocks one message.

@@ -4,8 +4,8 @@
 use super::clock_words;
 use super::clocks::{Broadcasts, Causality, ClockKind, Clocks, Relation, counts, departure};
 use super::content::{Content, Stamp, Weight};
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::{MessageStatus, Trace};
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{MessageStatus, Trace};
 
 /// The logical clocks of one run, computed incrementally.
 pub(crate) struct ClockView {

@@ -1,8 +1,8 @@
 //! The user-facing text about Lamport and vector clocks in the space–time diagram.
 
 use super::clocks::{Broadcasts, Causality, ClockKind, Clocks, MAX_NODES};
-use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::english::thousands;
 
 pub const LABEL: &str = "Clocks";

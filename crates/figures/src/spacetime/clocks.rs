@@ -5,9 +5,9 @@
 //! 1978). A message carries the clocks of the event in which it left its node. If it waited for a disk write, that
 //! event is the completion of the write. Clients carry no clocks.
 
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::{Event, EventKind, Trace};
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{Event, EventKind, Trace};
 
 /// The maximum cluster size for which every event's vector clock is stored. Longer vectors do not fit in a diagram.
 pub const MAX_NODES: usize = 7;

@@ -1,7 +1,7 @@
 //! Counts the log entries that each leader has committed, for the labels of the space–time diagram.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::{MilestoneKind, Trace};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::{MilestoneKind, Trace};
 
 /// The commit times of a run, collected incrementally so that each animation frame reads only what is new.
 #[derive(Default)]

@@ -1,6 +1,6 @@
 //! Finds the periods of a run in which no node is the leader, so that diagrams can shade them.
 
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 use consensus_views::state::run;
 
 /// The number of leaderships that are read to find the periods without a leader.

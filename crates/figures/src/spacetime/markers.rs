@@ -3,8 +3,8 @@
 
 use super::words;
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::Problem;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::Problem;
 use consensus_views::geometry::{Point, Rect, point};
 use consensus_views::protocols::payload;
 use consensus_views::text::Font;

@@ -5,9 +5,9 @@
 use super::commits::Commits;
 use super::content::{Mark, MarkKind, Span, State};
 use super::{leaderless, words};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::session::describe;
-use consensus_engine::simulation::{EventKind, MilestoneKind, Trace, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::report::describe;
+use consensus_simulation::simulation::{EventKind, MilestoneKind, Trace, World};
 use consensus_views::english::short_seconds;
 use consensus_views::state::run;
 use std::ops::Range;

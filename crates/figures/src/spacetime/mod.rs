@@ -31,10 +31,10 @@ pub(crate) mod transcript;
 pub mod words;
 
 use crate::spacetime::rounds::{Round, Rounds};
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 use consensus_narration::events::detail::EventDetail;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
 use consensus_views::state::node_log::NodeLog;
 use consensus_views::state::{origin, run};
 

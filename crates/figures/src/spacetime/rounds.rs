@@ -1,10 +1,10 @@
 //! Replays a part of a run and groups its messages into *rounds*: the messages that a node sends in one event for one
 //! purpose. It also finds their replies and the resulting commit, so that the space–time diagram can explain a commit.
 
-use consensus_engine::protocol::{Command, NodeId, Purpose};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
-use consensus_engine::trace::{TraceEvent, Tracer};
+use consensus_protocols::protocol::{Command, NodeId, Purpose};
+use consensus_simulation::simulation::{MessageRecord, MessageStatus, World};
+use consensus_simulation::trace::{TraceEvent, Tracer};
 use consensus_views::colour;
 use consensus_views::state::deliveries::is_first;
 use consensus_views::state::run;

@@ -4,8 +4,8 @@
 //! of repetitive events, which the diagram replaces with a break symbol.
 
 use super::content::{Content, Heading, Mark, MarkKind, Message, Title};
-use consensus_engine::simulation::{EventKind, MessageStatus, World};
 use consensus_narration::beats::{Beat, BeatClaim};
+use consensus_simulation::simulation::{EventKind, MessageStatus, World};
 use consensus_views::state::run;
 use indexmap::IndexSet;
 

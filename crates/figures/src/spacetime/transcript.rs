@@ -5,12 +5,13 @@
 use super::barrier::{Barrier, Partition};
 use super::content::{Mark, MarkKind, Message, Weight};
 use super::words;
-use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{Command, MessageKind, NodeId, NodeSet, Problem, Purpose, Wait};
-use consensus_engine::session::{Session, describe};
-use consensus_engine::simulation::{Delivery, EventKind, MessageStatus, MilestoneKind, Trace, World};
-use consensus_engine::trace::{TraceEvent, TraceMessage, Tracer};
+use consensus_engine::session::Session;
 use consensus_narration::beats::{self, Support, twins::Twin};
+use consensus_protocols::protocol::pseudocode::Operand;
+use consensus_protocols::protocol::{Command, MessageKind, NodeId, NodeSet, Problem, Purpose, Wait};
+use consensus_simulation::report::describe;
+use consensus_simulation::simulation::{Delivery, EventKind, MessageStatus, MilestoneKind, Trace, World};
+use consensus_simulation::trace::{TraceEvent, TraceMessage, Tracer};
 use consensus_views::colour::{self, Label};
 use consensus_views::protocols::payload;
 use consensus_views::protocols::{self, narration::MessageRole, narration::Narration};

@@ -3,9 +3,9 @@
 
 use crate::spacetime::mark_text::MarkText;
 use crate::spacetime::{Confirmation, Summary};
-use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo};
-use consensus_engine::simulation::{Event, EventKind};
 use consensus_narration::events::detail::EventDetail;
+use consensus_protocols::protocol::{NodeId, NodeSet, ProtocolInfo};
+use consensus_simulation::simulation::{Event, EventKind};
 use consensus_views::english::{count, nodes, number, short_seconds, upper};
 
 pub const ZOOM_IN: &str = "Show less time";

@@ -2,7 +2,7 @@
 
 use super::identifiers::identifier;
 use consensus_engine::session::VariableChange;
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 use consensus_views::state::names::name_commands;
 
 /// Values of up to this many characters are shown in full.

@@ -3,7 +3,7 @@
 //! The names in reports must stay stable across releases, but some are phrases, such as "CEPOCH of", which would make a
 //! line of code unreadable.
 
-use consensus_engine::erased::AnyProtocol;
+use consensus_protocols::erased::AnyProtocol;
 use consensus_views::protocols;
 
 /// Returns the identifier of the variable that a report calls `name`.

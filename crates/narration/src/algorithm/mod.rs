@@ -14,12 +14,13 @@ pub use preamble::{Section, preamble};
 
 pub use identifiers::with_identifiers;
 
-use consensus_engine::protocol::pseudocode::{self, Part};
-use consensus_engine::protocol::{NodeId, Variant};
-use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::{self, Explanation, Session};
-use consensus_engine::simulation::World;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::pseudocode::{self, Part};
+use consensus_protocols::protocol::{NodeId, Variant};
+use consensus_simulation::report;
+use consensus_simulation::scenario::{Scenario, library};
+use consensus_simulation::simulation::World;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::state::names::name_commands;
 use consensus_views::state::origin::CORRECT;
 
@@ -237,7 +238,7 @@ impl Algorithm {
         };
         Step {
             event: explanation.number,
-            title: session::describe(world, &explanation.event),
+            title: report::describe(world, &explanation.event),
             fields: name_commands(&words::fields(&explanation.fields), world),
             reasons: explanation.reasons.iter().take(MAX_REASONS).map(reason).collect(),
             unlisted: explanation.reasons.len().saturating_sub(MAX_REASONS),

@@ -1,7 +1,7 @@
 //! Collects the declarations shown above a protocol's pseudocode: its assumptions, state variables and messages.
 
-use consensus_engine::protocol::pseudocode::{Declaration, Declared};
-use consensus_engine::scenario::Scenario;
+use consensus_protocols::protocol::pseudocode::{Declaration, Declared};
+use consensus_simulation::scenario::Scenario;
 
 /// The declarations of one kind.
 #[derive(Clone, Debug, PartialEq)]

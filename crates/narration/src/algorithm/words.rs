@@ -1,6 +1,6 @@
 //! The labels and messages of the Algorithm panel. The pseudocode itself is defined by each protocol.
 
-use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo, Variant};
+use consensus_protocols::protocol::{NodeId, Problem, ProtocolInfo, Variant};
 
 pub const OPEN: &str = "Algorithm";
 pub const TITLE: &str = "The algorithm";

@@ -2,9 +2,9 @@
 
 use super::claim::{BeatClaim, Support};
 use super::twins::Twin;
-use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, NodeId, NodeSet};
-use consensus_engine::simulation::{MessageRecord, MessageStatus};
-use consensus_engine::trace::{TraceEvent, TraceMessage};
+use consensus_protocols::protocol::{Command, Contents, FieldValue, Fields, NodeId, NodeSet};
+use consensus_simulation::simulation::{MessageRecord, MessageStatus};
+use consensus_simulation::trace::{TraceEvent, TraceMessage};
 use consensus_views::english;
 use std::ops::Range;
 

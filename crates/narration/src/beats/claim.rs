@@ -4,9 +4,9 @@
 //! is the general word for a term, view or ballot. A Byzantine node is simulated by two copies, its *twins*, each of
 //! which talks to different honest nodes.
 
-use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
-use consensus_engine::simulation::Event;
+use consensus_protocols::protocol::pseudocode::Operand;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
+use consensus_simulation::simulation::Event;
 
 /// What a beat claims about the events up to its end.
 #[derive(Clone, Debug, PartialEq)]

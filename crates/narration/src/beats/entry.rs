@@ -1,8 +1,8 @@
 //! Identifies log entries for the narration of a run, and looks up whether they are committed. A command alone does not
 //! identify an entry, because a client's retry can put it into the log twice.
 
-use consensus_engine::protocol::{Command, LogEntry, NodeId};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, LogEntry, NodeId};
+use consensus_simulation::simulation::World;
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols;
 use consensus_views::state::entry_status::{ClusterLogs, EntryStatus, Identity};

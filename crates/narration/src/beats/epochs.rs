@@ -6,8 +6,8 @@
 
 use super::claim::BeatClaim;
 use super::item::{Item, Note};
-use consensus_engine::protocol::{NodeId, NodeRole, Problem, Wait};
-use consensus_engine::trace::{NodeState, TraceEvent};
+use consensus_protocols::protocol::{NodeId, NodeRole, Problem, Wait};
+use consensus_simulation::trace::{NodeState, TraceEvent};
 use indexmap::IndexMap;
 
 /// The epochs of a node between two events.

@@ -7,8 +7,8 @@ use super::claim::{BeatClaim, Fold};
 use super::item::{Item, Thread, ThreadKind};
 use super::selection::Context;
 use super::twins::Twin;
-use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
+use consensus_protocols::protocol::pseudocode::Operand;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use std::ops::Range;
 
 /// The minimum number of failed attempts, or of commands, that are worth a fold.

@@ -2,8 +2,8 @@
 
 use super::{Beat, BeatClaim};
 use crate::headline::Headline;
-use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::Scenario;
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::Scenario;
 
 /// Replaces the headline's title and lead paragraph with the beat's text. The suggested action is kept.
 pub fn show_beat(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {

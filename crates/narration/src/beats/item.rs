@@ -9,7 +9,7 @@ use super::beat::BeatMessage;
 use super::claim::{BeatClaim, Reason, Support, Tally, Vote};
 use super::entry::{Entry, EntryFate};
 use super::twins::Twin;
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 use consensus_views::protocols::narration::CommitRule;
 use indexmap::IndexMap;
 

@@ -1,7 +1,7 @@
 //! Looks up the [`Phrase`] for a kind of message: the text templates that narrate it, and its role in the protocol.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{LeaderModel, Purpose};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{LeaderModel, Purpose};
 use consensus_views::protocols::narration::{MessageRole, Narration, Phrase, phrase};
 
 // Heartbeats are not narrated, and replies use the phrase of their request, so neither needs a sentence.
@@ -58,7 +58,7 @@ pub fn part(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> MessageRole {
 mod tests {
     use super::*;
     use crate::beats::template::Placeholders;
-    use consensus_engine::protocols::registry;
+    use consensus_protocols::protocols::registry;
 
     #[test]
     fn each_narration_names_real_kinds_of_message_and_known_placeholders() {

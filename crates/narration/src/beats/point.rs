@@ -4,9 +4,9 @@ use super::beat::Beat;
 use super::claim::BeatClaim;
 use super::story::Story;
 use crate::moment;
-use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::Recording;
 use std::ops::Range;
 
 /// The number of beats that are searched for a result, such as a commit.

@@ -5,10 +5,10 @@
 
 use super::claim::Reason;
 use super::{phrases, template};
-use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{Command, Value};
-use consensus_engine::simulation::World;
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::pseudocode::Operand;
+use consensus_protocols::protocol::{Command, Value};
+use consensus_simulation::simulation::World;
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::english;
 use consensus_views::protocols::narration::RuleUsage;
 use consensus_views::state::names::name_value;

@@ -16,7 +16,7 @@ mod facts;
 
 use super::claim::{BeatClaim, Silence};
 use super::item::{Item, Thread, ThreadKind};
-use consensus_engine::protocol::Problem;
+use consensus_protocols::protocol::Problem;
 use context::Category;
 use facts::SegmentFacts;
 use std::collections::{BTreeMap, BTreeSet};

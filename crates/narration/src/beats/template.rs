@@ -15,7 +15,7 @@
 //! | `{kind}`, `{reply}` | the names of the message and of its answer |
 
 use super::twins::Twin;
-use consensus_engine::protocol::{FieldValue, NodeId, NodeSet};
+use consensus_protocols::protocol::{FieldValue, NodeId, NodeSet};
 use consensus_views::english;
 
 /// How a sentence refers to a no-op entry.

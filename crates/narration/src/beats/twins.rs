@@ -1,7 +1,7 @@
 //! Identifies the two copies of a Byzantine node. To equivocate, such a node runs the protocol twice, and each copy,
 //! called a twin or *face*, talks to a different set of honest nodes.
 
-use consensus_engine::trace::TraceMessage;
+use consensus_simulation::trace::TraceMessage;
 
 /// One of the two copies of a Byzantine node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

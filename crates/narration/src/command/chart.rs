@@ -3,11 +3,11 @@
 
 use super::cost::{Cost, Meter};
 use super::input;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{Problem, TimingModel};
-use consensus_engine::scenario::{Model, Verb, default_scenario};
 use consensus_engine::session::Session;
-use consensus_engine::trace::Tracer;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{Problem, TimingModel};
+use consensus_simulation::scenario::{Model, Verb, default_scenario};
+use consensus_simulation::trace::Tracer;
 use consensus_views::setup::Family;
 
 /// The minimum and maximum cluster size that the chart offers.

@@ -2,9 +2,9 @@
 //! and which reply it received. The page draws this client next to the nodes.
 
 use super::reads::Reading;
-use consensus_engine::properties::Reply;
-use consensus_engine::protocol::{ClientId, Command, NodeId};
-use consensus_engine::simulation::{ClientOperation, Event, EventKind, FIRST_ONE_SHOT, World};
+use consensus_protocols::protocol::{ClientId, Command, NodeId};
+use consensus_simulation::properties::Reply;
+use consensus_simulation::simulation::{ClientOperation, Event, EventKind, FIRST_ONE_SHOT, World};
 use consensus_views::colour;
 use consensus_views::state::requests::{self, RECENT_EVENTS};
 use consensus_views::state::run;

@@ -9,10 +9,10 @@
 //! For example, with three Raft nodes, two AppendEntries (round 1) and their two replies (round 2) cost two delays and
 //! four messages.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{Command, Effect, MAX_NODES, NodeId, Purpose, TimerPurpose};
-use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind};
-use consensus_engine::trace::{TraceEvent, TraceMessage};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{Command, Effect, MAX_NODES, NodeId, Purpose, TimerPurpose};
+use consensus_simulation::simulation::{EventKind, MessageStatus, MilestoneKind};
+use consensus_simulation::trace::{TraceEvent, TraceMessage};
 use std::collections::BTreeMap;
 
 /// The cost of a command.

@@ -1,10 +1,10 @@
 //! Validates the command that the visitor (the page's user) types, and turns it into a `Propose` step for the
 //! simulation.
 
-use consensus_engine::protocol::known_settings::INITIAL_MEMBERS;
-use consensus_engine::protocol::{Command, MAX_NODES, NodeId, NodeSet, Problem, SettingValue};
-use consensus_engine::scenario::{Scenario, StateMachine, Verb};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::known_settings::INITIAL_MEMBERS;
+use consensus_protocols::protocol::{Command, MAX_NODES, NodeId, NodeSet, Problem, SettingValue};
+use consensus_simulation::scenario::{Scenario, StateMachine, Verb};
+use consensus_simulation::simulation::World;
 use consensus_views::assignment::Assignment;
 use consensus_views::english::joined;
 pub(crate) use consensus_views::state::requests::sent;

@@ -23,10 +23,10 @@ pub mod words;
 
 use crate::headline::Headline;
 use client::{Client, Sender};
-use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::StateMachine;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::StateMachine;
+use consensus_simulation::simulation::World;
 use consensus_views::state::origin::is_javascript;
 use consensus_views::state::run;
 use cost::Cost;

@@ -3,9 +3,9 @@
 
 use super::client::{Client, Sender};
 use super::states::NodeState;
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
-use consensus_engine::scenario::StateMachine;
-use consensus_engine::simulation::{ClientOperation, Delivery, World};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
+use consensus_simulation::scenario::StateMachine;
+use consensus_simulation::simulation::{ClientOperation, Delivery, World};
 use consensus_views::assignment::Assignment;
 use consensus_views::colour;
 use consensus_views::state::{requests, run, waiting};

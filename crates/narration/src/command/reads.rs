@@ -3,10 +3,10 @@
 //! The engine executes the reads of a register or a key–value store. In a plain log, `get x` is a command like any
 //! other, and its answer is the value of `x` after the commands before it.
 
-use consensus_engine::properties::{Action, Reply};
-use consensus_engine::protocol::{Command, NodeId};
-use consensus_engine::scenario::StateMachine;
-use consensus_engine::simulation::{ClientOperation, FIRST_ONE_SHOT, World};
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::properties::{Action, Reply};
+use consensus_simulation::scenario::StateMachine;
+use consensus_simulation::simulation::{ClientOperation, FIRST_ONE_SHOT, World};
 use consensus_views::assignment::Assignment;
 use consensus_views::colour;
 use consensus_views::state::names::name_commands;

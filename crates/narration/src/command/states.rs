@@ -5,10 +5,10 @@
 //! a variable, and any other command replaces a single text value. The generated workload does not affect this state.
 
 use super::input;
-use consensus_engine::protocol::{Command, NodeId};
-use consensus_engine::scenario::{StateMachine, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Delivery, FIRST_ONE_SHOT, World};
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::scenario::{StateMachine, Verb};
+use consensus_simulation::simulation::{Delivery, FIRST_ONE_SHOT, World};
 use consensus_views::assignment::Assignment;
 use consensus_views::state::names::name_commands;
 use consensus_views::state::origin::is_javascript;

@@ -4,8 +4,8 @@ use super::client::Client;
 use super::progress::CommandProgress;
 use super::{input, words};
 use crate::headline::{Suggestion, Try};
-use consensus_engine::scenario::{Action, StateMachine, Verb};
-use consensus_engine::simulation::World;
+use consensus_simulation::scenario::{Action, StateMachine, Verb};
+use consensus_simulation::simulation::World;
 use consensus_views::state::{cluster, requests, run};
 
 /// Two conflicting commands, whose order determines the final state.

@@ -7,11 +7,11 @@
 use super::cost::{Cost, Meter};
 use super::input;
 use super::reads::Reading;
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
-use consensus_engine::scenario::Intervention;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{ClientOperation, World};
-use consensus_engine::trace::Tracer;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
+use consensus_simulation::scenario::Intervention;
+use consensus_simulation::simulation::{ClientOperation, World};
+use consensus_simulation::trace::Tracer;
 use consensus_views::state::requests::{self, RECENT_EVENTS};
 use consensus_views::state::run;
 use consensus_views::state::waiting;

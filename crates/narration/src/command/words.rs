@@ -7,9 +7,9 @@ use super::cost::Cost;
 use super::progress::CommandProgress;
 use super::reads::Reading;
 use super::states::NodeState;
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::{ClientId, NodeId, NodeSet};
-use consensus_engine::simulation::{World, letters};
+use consensus_protocols::protocol::{ClientId, NodeId, NodeSet};
+use consensus_simulation::properties::Name;
+use consensus_simulation::simulation::{World, letters};
 use consensus_views::english::{count, have, nodes, number, short_seconds, thousands};
 use consensus_views::state::run;
 

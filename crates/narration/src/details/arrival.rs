@@ -1,9 +1,9 @@
 //! Finds and describes the fault that delays or blocks a message in flight, for the panel that lists the messages.
 
 use super::messages::MessageLine;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Action;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Action;
+use consensus_simulation::simulation::World;
 
 /// The notice shown after the user drops a message on an ordered, TCP-like link.
 pub const RETRANSMISSION_NOTICE: &str = "Dropped. The link retransmits it, as TCP does, so it arrives later.";

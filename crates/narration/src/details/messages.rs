@@ -2,8 +2,8 @@
 //! has both a plain-language label and its name from the protocol's paper.
 
 use crate::details::message_words as words;
-use consensus_engine::protocol::{NodeId, NodeRole};
-use consensus_engine::simulation::{InFlight, World};
+use consensus_protocols::protocol::{NodeId, NodeRole};
+use consensus_simulation::simulation::{InFlight, World};
 use consensus_views::colour;
 use consensus_views::english::count;
 use consensus_views::protocols::facts::{self, EntryReferences, FieldKind, IndexedCommand, Sent};
@@ -156,8 +156,8 @@ fn describe_field(sent: &Sent<'_>, slot: u32, name: &str, text: String) -> Field
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::library;
     use consensus_views::setup;
     use std::collections::BTreeSet;
 

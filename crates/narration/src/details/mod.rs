@@ -9,7 +9,7 @@ pub mod properties;
 mod timer;
 pub mod words;
 
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// A side panel that the user can open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

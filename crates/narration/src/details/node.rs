@@ -2,9 +2,10 @@
 
 use crate::details::node_words;
 use crate::{algorithm, details};
-use consensus_engine::protocol::{Datum, NodeId};
-use consensus_engine::session::{self, Session};
-use consensus_engine::simulation::World;
+use consensus_engine::session::Session;
+use consensus_protocols::protocol::{Datum, NodeId};
+use consensus_simulation::report;
+use consensus_simulation::simulation::World;
 use consensus_views::colour;
 use consensus_views::protocols::{self, facts::Subject};
 use consensus_views::state::deliveries::command_at;
@@ -85,7 +86,7 @@ impl NodeDetail {
     pub fn of(session: &Session, id: NodeId, before: &mut WorldBefore) -> NodeDetail {
         let world = session.world();
         let last = last_event(world, id).map(|event| {
-            let text = session::describe(world, &world.trace().events[event as usize]);
+            let text = report::describe(world, &world.trace().events[event as usize]);
             LastEvent { event, text, rule: algorithm::last_line(&before.get(session, event)) }
         });
         let previous_world = last.as_ref().map(|last| before.get(session, last.event));

@@ -1,7 +1,7 @@
 //! Protocol-independent text for a node's side panel: its timers, its variables and what it is waiting for.
 
 use super::timer::PendingTimer;
-use consensus_engine::protocol::{TimerPurpose, Wait};
+use consensus_protocols::protocol::{TimerPurpose, Wait};
 use consensus_views::english::{count, nodes};
 
 /// Says what a node does when a timer fires. `election_action` is the protocol's phrase for [`TimerPurpose::Election`].

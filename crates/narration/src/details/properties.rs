@@ -1,12 +1,12 @@
 //! Collects what the Guarantees panel shows: the status of each safety and liveness property, and the assumptions of
 //! the protocol's fault and timing model that the run has broken.
 
-use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::properties::{Assumption, Property, Status};
-use consensus_engine::report;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{NoHonestQuorum, TooManyByzantine, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::diagnosis::Diagnosis;
+use consensus_simulation::properties::{Assumption, Property, Status};
+use consensus_simulation::report;
+use consensus_simulation::simulation::{NoHonestQuorum, TooManyByzantine, World};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::claims::verdict::breach;
 use consensus_views::claims::{ByzantineClaim, Claim, Verdict};
 use consensus_views::network;
@@ -165,7 +165,7 @@ impl PropertyLine {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::Scenario;
+    use consensus_simulation::scenario::Scenario;
 
     #[test]
     fn a_byzantine_node_and_a_crash_break_a_liveness_assumption() {

@@ -1,6 +1,6 @@
 //! The description of an armed timer, as a node's side panel shows it.
 
-use consensus_engine::protocol::TimerPurpose;
+use consensus_protocols::protocol::TimerPurpose;
 
 /// A timer that is armed and has not fired yet.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,9 +3,9 @@
 pub use consensus_views::message_actions::*;
 
 use crate::details::properties::PropertyLine;
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::Problem;
-use consensus_engine::protocol::{MessageKind, NodeId};
+use consensus_protocols::protocol::Problem;
+use consensus_protocols::protocol::{MessageKind, NodeId};
+use consensus_simulation::properties::Name;
 use consensus_views::protocols::neutral;
 
 // Headings and notes.

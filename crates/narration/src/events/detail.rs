@@ -2,9 +2,9 @@
 //! ran, and the quorum behind it if it commits an entry.
 
 use crate::algorithm;
-use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MilestoneKind};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::simulation::{EventKind, MilestoneKind};
 use consensus_views::protocols;
 use consensus_views::state::node_log::NodeLog;
 
@@ -113,8 +113,8 @@ fn latest_messages(session: &Session, node: NodeId, until: u32) -> Vec<Option<Me
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::protocol::majority;
-    use consensus_engine::scenario::library;
+    use consensus_protocols::protocol::majority;
+    use consensus_simulation::scenario::library;
     use consensus_views::setup;
 
     #[test]

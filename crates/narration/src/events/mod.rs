@@ -7,8 +7,9 @@ pub mod detail;
 pub mod outcome;
 
 use crate::details;
-use consensus_engine::session::{Session, describe};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::session::Session;
+use consensus_simulation::report::describe;
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::colour;
 use consensus_views::protocols::{self, neutral};
 use outcome::Outcome;

@@ -2,8 +2,8 @@
 //! or the first delivery of a log entry.
 
 use crate::details;
-use consensus_engine::protocol::{Command, NodeId, Problem};
-use consensus_engine::simulation::{MilestoneKind, World};
+use consensus_protocols::protocol::{Command, NodeId, Problem};
+use consensus_simulation::simulation::{MilestoneKind, World};
 use consensus_views::colour;
 use consensus_views::state::deliveries::delivery;
 use consensus_views::state::run;

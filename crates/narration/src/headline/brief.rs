@@ -1,5 +1,5 @@
 //! Divides the text under a headline's title into the sentences that are shown at once, and the rest, which opens on
-//! request. This module is internal to the playground.
+//! request.
 
 use super::Headline;
 use consensus_views::text;

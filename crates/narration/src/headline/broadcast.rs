@@ -4,11 +4,11 @@
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
 use super::words;
-use consensus_engine::diagnosis::{Cause, Diagnosis};
-use consensus_engine::properties::Assumption;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
-use consensus_engine::scenario::Verb;
-use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Problem};
+use consensus_simulation::diagnosis::{Cause, Diagnosis};
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::scenario::Verb;
+use consensus_simulation::simulation::{FIRST_ONE_SHOT, World};
 use consensus_views::claims::{BroadcastClaim, Claim, OrderClaim};
 use consensus_views::interventions;
 use consensus_views::protocols::broadcast::counterexample::{Counterexample, Order};

@@ -4,8 +4,8 @@
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
 use super::words;
-use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::simulation::World;
+use consensus_simulation::diagnosis::Diagnosis;
+use consensus_simulation::simulation::World;
 use consensus_views::claims::{ByzantineClaim, Verdict};
 use consensus_views::state::deliveries::delivery;
 use consensus_views::state::violation::{Disagreement, outside_model};

@@ -2,9 +2,9 @@
 
 use super::network::last_contested_leadership;
 use super::summary::{Situation, Summary};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Intervention, Verb};
-use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Intervention, Verb};
+use consensus_simulation::simulation::{Event, EventKind, World};
 use consensus_views::claims::change::{ChangeClaim, MessageFault};
 use consensus_views::claims::{Claim, LogClaim, NetworkClaim};
 use consensus_views::setup::by_hand::is_played_by_hand;

@@ -3,10 +3,10 @@
 
 use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
-use consensus_engine::diagnosis::{Cause, Diagnosis};
-use consensus_engine::protocol::{NodeId, NodeSet, TimingModel};
-use consensus_engine::scenario::{Action, Verb};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::protocol::{NodeId, NodeSet, TimingModel};
+use consensus_simulation::diagnosis::{Cause, Diagnosis};
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::claims::decision::{DecisionClaim, DuelClaim};
 use consensus_views::state::{run, violation};
 

@@ -1,7 +1,7 @@
 //! Lists the faults and repairs of a run so far, so that the headline can relate the current state to them.
 
-use consensus_engine::simulation::{Event, EventKind, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::simulation::{Event, EventKind, World};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::setup::by_hand::is_played_by_hand;
 use consensus_views::state::run;
 

@@ -3,8 +3,8 @@
 use super::decision;
 use super::suggestion::Suggestion;
 use super::summary::Summary;
-use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem, TimingModel};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet, Problem, TimingModel};
+use consensus_simulation::simulation::World;
 use consensus_views::claims::limit::LimitClaim;
 use consensus_views::state::run;
 

@@ -28,11 +28,11 @@ pub use suggestion::{Suggestion, Try};
 pub use summary::Fact;
 
 use crate::details;
-use consensus_engine::diagnosis::stall::{Progress, Stall, is_beyond_experiments};
-use consensus_engine::diagnosis::{Cause, Diagnosis};
-use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EndReason, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::diagnosis::stall::{Progress, Stall, is_beyond_experiments};
+use consensus_simulation::diagnosis::{Cause, Diagnosis};
+use consensus_simulation::simulation::{EndReason, World};
 use consensus_views::claims::{BroadcastClaim, Claim, LogClaim, NetworkClaim, NodeClaim, Verdict};
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::logs::Logs;

@@ -5,9 +5,9 @@
 use super::faults::{Faults, has_slowdown};
 use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Model, Scheduler};
-use consensus_engine::simulation::{EventKind, LeadershipInterval, MessageStatus, MilestoneKind, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Model, Scheduler};
+use consensus_simulation::simulation::{EventKind, LeadershipInterval, MessageStatus, MilestoneKind, World};
 use consensus_views::claims::{Claim, DecisionClaim, LogClaim, NetworkClaim, StallClaim};
 use consensus_views::setup;
 use consensus_views::state::cluster::{Node, Status};

@@ -2,8 +2,8 @@
 
 use super::suggestion::Suggestion;
 use super::summary::Situation;
-use consensus_engine::protocol::LivenessCondition;
-use consensus_engine::scenario::Verb;
+use consensus_protocols::protocol::LivenessCondition;
+use consensus_simulation::scenario::Verb;
 use consensus_views::state::run;
 
 /// Suggests the first of these that applies: repair a cut or a pause, crash a spare node, or restart the crashed ones.

@@ -3,9 +3,9 @@
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Fact, Situation, Summary};
 use super::{decision, words};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Action, Scheduler, Verb};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::{Action, Scheduler, Verb};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::claims::limit::LimitClaim;
 use consensus_views::claims::{DecisionClaim, NodeClaim, PaxosClaim};
 use consensus_views::protocols::paxos::attempts::{Attempt, Attempts};

@@ -4,8 +4,8 @@
 use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
 use super::{broadcast, decision};
-use consensus_engine::protocol::{NodeSet, Problem};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeSet, Problem};
+use consensus_simulation::simulation::World;
 use consensus_views::claims::{LogClaim, Verdict};
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::run;

@@ -1,11 +1,11 @@
 //! The buttons below the headline that suggest what to try next, such as "Crash the leader".
 
 use super::words;
-use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::diagnosis::stall::Repair;
-use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
-use consensus_engine::scenario::{Action, Verb};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_simulation::diagnosis::Diagnosis;
+use consensus_simulation::diagnosis::stall::Repair;
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::World;
 use consensus_views::protocols::view::Demonstration;
 use consensus_views::{interventions, protocols};
 

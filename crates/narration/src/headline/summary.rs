@@ -4,9 +4,9 @@
 
 use super::faults::has_slowdown;
 use super::suggestion::Suggestion;
-use consensus_engine::diagnosis::stall::Stall;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::diagnosis::stall::Stall;
+use consensus_simulation::simulation::World;
 use consensus_views::claims::Claim;
 use consensus_views::claims::nodes::{NodeClaim, QuorumSize};
 use consensus_views::colour::Label;

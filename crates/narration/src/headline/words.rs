@@ -1,7 +1,7 @@
 //! The labels of the buttons and key figures in the headline, the text above the nodes. The headline's sentences are
 //! defined with the [claims](consensus_views::claims).
 
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_views::english::nodes;
 
 /// The button that goes back to the crash after which nothing can be repaired.

@@ -1,8 +1,8 @@
 //! The labels and messages of the model checker's dialog.
 
-use consensus_engine::checker::answer_report;
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::answer_report;
 use consensus_narration::details::words::guarantee;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::english::thousands;
 use consensus_views::english::upper;
 

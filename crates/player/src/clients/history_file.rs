@@ -8,11 +8,11 @@ use super::{
     Answers, Clients, Conflict, MAX_ORDER_LEN, MAX_SHOWN_OPERATIONS, NO_VALUE_COLOUR, Operation, Outcome, Request,
     words,
 };
-use consensus_engine::input::{self, FileError};
-use consensus_engine::properties::linearizable::{
+use consensus_simulation::input::{self, FileError};
+use consensus_simulation::properties::linearizable::{
     self, Effect, History, HistoryError, Judge, Kind, Options, Record, Witness,
 };
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::english::upper;
 use indexmap::IndexSet;
 use serde_json::Value as Json;

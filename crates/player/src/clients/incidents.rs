@@ -1,8 +1,8 @@
 //! Finds the node crashes and client retries in a run, so that the clients' timeline can show why an operation was
 //! slow.
 
-use consensus_engine::protocol::{ClientId, NodeId};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::protocol::{ClientId, NodeId};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::state::requests::{self, RECENT_EVENTS};
 
 /// A crash or a retry. `at` is a time on the axis of [`Clients`](super::Clients), where idle periods are shortened.

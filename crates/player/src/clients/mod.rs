@@ -142,8 +142,8 @@ impl Conflict {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::library;
     use consensus_views::setup;
 
     #[test]
@@ -175,7 +175,7 @@ mod tests {
             "network": { "model": "partially-synchronous", "min_ms": 5, "delta_ms": 10 },
             "clients": { "state_machine": "register" },
         });
-        let scenario = consensus_engine::scenario::Scenario::try_from_json(file.to_string()).unwrap();
+        let scenario = consensus_simulation::scenario::Scenario::try_from_json(file.to_string()).unwrap();
         let mut session = Session::try_new(scenario).unwrap();
         session.run();
         let clients = Clients::of_run(&session, session.world().now(), 12, &mut LastConflict::default());

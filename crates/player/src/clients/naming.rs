@@ -3,9 +3,9 @@
 //! A run has workload clients, which send one command after another, and one-shot clients, which send a single command.
 //! Each command that the visitor (the page's user) sends has its own one-shot client.
 
-use consensus_engine::properties::Reply;
-use consensus_engine::protocol::{ClientId, NodeId};
-use consensus_engine::simulation::{ClientOperation, FIRST_ONE_SHOT, World, letters};
+use consensus_protocols::protocol::{ClientId, NodeId};
+use consensus_simulation::properties::Reply;
+use consensus_simulation::simulation::{ClientOperation, FIRST_ONE_SHOT, World, letters};
 use consensus_views::state::{requests, run};
 use indexmap::IndexMap;
 

@@ -2,11 +2,11 @@
 //! each other.
 
 use super::history_file::{self, ExplainedConflict};
-use consensus_engine::properties::linearizable::{self, Judge, Process};
-use consensus_engine::properties::{Name, Status};
-use consensus_engine::report;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_simulation::properties::linearizable::{self, Judge, Process};
+use consensus_simulation::properties::{Name, Status};
+use consensus_simulation::report;
+use consensus_simulation::simulation::World;
 use indexmap::IndexMap;
 
 /// The step limit of the search for a run's conflict. It amounts to a fraction of a second.

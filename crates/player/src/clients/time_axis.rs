@@ -1,7 +1,7 @@
 //! Maps simulated time to the axis of the clients' timeline. Idle periods, in which no client waits for a response, are
 //! shortened so that the operations fill most of the width. Times are in µs.
 
-use consensus_engine::simulation::ClientOperation;
+use consensus_simulation::simulation::ClientOperation;
 
 /// The minimum length of the time axis, in µs.
 const MIN_SPAN_US: u64 = 5_000;

@@ -5,7 +5,7 @@ use crate::clients::incidents::Incident;
 use crate::clients::judged::JudgedHistory;
 use crate::clients::naming::VISITOR;
 use crate::clients::{Answers, Clients, Conflict, Operation, Outcome, Request};
-use consensus_engine::properties::linearizable::Progress;
+use consensus_simulation::properties::linearizable::Progress;
 use consensus_views::english::{count, number, short_seconds, thousands, upper};
 
 // Buttons.

@@ -1,8 +1,8 @@
 //! Tracks when one run of a comparison commits, and records each long interval without a commit as a stall.
 
 use super::stalls::{STALL_THRESHOLD_US, Stall, StallObserver};
-use consensus_engine::protocol::{Command, LeaderModel, NodeId};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, LeaderModel, NodeId};
+use consensus_simulation::simulation::World;
 use std::collections::BTreeSet;
 
 /// The stall threshold of a leaderless protocol under an adversary, which slows it down without stopping it.

@@ -4,13 +4,13 @@
 //! The engine calls Byzantine nodes *liars*. Each runs two copies of the protocol (*twins*), and every honest node
 //! hears only one of them. The setting `SECOND_FACE` lists the nodes that hear the second twin.
 
-use consensus_engine::protocol::liars::{ByzantineConfig, FIRST_LIAR, LIE_FROM_MS, SECOND_FACE};
-use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
-use consensus_engine::replay::FaultRoles;
-use consensus_engine::scenario::condition::NodeState;
-use consensus_engine::scenario::{LEADER, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Options;
+use consensus_protocols::protocol::liars::{ByzantineConfig, FIRST_LIAR, LIE_FROM_MS, SECOND_FACE};
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_simulation::replay::FaultRoles;
+use consensus_simulation::scenario::condition::NodeState;
+use consensus_simulation::scenario::{LEADER, Scenario, Verb};
+use consensus_simulation::simulation::Options;
 use consensus_views::setup;
 
 const US_PER_MS: u64 = 1000;

@@ -2,9 +2,9 @@
 //! same fault.
 
 use super::{Kind, byzantine, faults};
-use consensus_engine::protocol::{NodeId, SettingsError};
-use consensus_engine::scenario::{LEADER, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::{NodeId, SettingsError};
+use consensus_simulation::scenario::{LEADER, Model, Recording, Scenario, Verb};
 use consensus_views::setup::byzantine::NoLeaderError;
 use consensus_views::setup::{self, OPENING_US};
 use thiserror::Error;

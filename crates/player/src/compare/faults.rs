@@ -2,10 +2,10 @@
 //! comparison chart. Times are in µs.
 
 use super::{Comparison, Fault, NEVER, words};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::replay::{FaultSchedule, with_nodes};
-use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Network, Scenario, Step, Verb};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::replay::{FaultSchedule, with_nodes};
+use consensus_simulation::scenario::{FOLLOWER, LEADER, Lateness, Model, Network, Scenario, Step, Verb};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::setup::steps_with_times;
 
 /// Returns the periods in which the network is unstable or an adversary is active, cut off at `end`.

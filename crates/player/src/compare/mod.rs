@@ -77,13 +77,13 @@ pub fn row_order(comparing: &Comparing, kind: Kind) -> Vec<usize> {
 
 use active_run::ActiveRun;
 use consensus_engine::comparison::ComparisonError;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{LeaderModel, NodeId, Problem};
-use consensus_engine::replay::{self, FaultReplay, FaultRoles, FaultSchedule, Omission};
-use consensus_engine::scenario::{Action, Recording, Scenario, Scheduler, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Options;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{LeaderModel, NodeId, Problem};
+use consensus_simulation::replay::{self, FaultReplay, FaultRoles, FaultSchedule, Omission};
+use consensus_simulation::scenario::{Action, Recording, Scenario, Scheduler, Verb};
+use consensus_simulation::simulation::Options;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::setup;
 use consensus_views::state::origin::{self, CORRECT};
 use stalls::StallObserver;
@@ -396,7 +396,7 @@ impl Comparison {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
+    use consensus_simulation::scenario::library;
 
     fn run_comparison(stem: &str, kind: Kind) -> Comparison {
         let scenario = library::find(stem).unwrap().try_scenario().unwrap();

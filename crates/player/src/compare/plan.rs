@@ -1,8 +1,8 @@
 //! Plans the runs that compare protocols or networks under the same faults: their length, workload, networks and seeds.
 
 use super::{Fault, SEEDS, byzantine, faults};
-use consensus_engine::replay::{FaultReplay, FaultSchedule};
-use consensus_engine::scenario::{Model, Scenario, Verb, default_clients};
+use consensus_simulation::replay::{FaultReplay, FaultSchedule};
+use consensus_simulation::scenario::{Model, Scenario, Verb, default_clients};
 use consensus_views::setup::{self, LateMessages, restart};
 
 /// The longest pause of a client between two commands, µs.

@@ -4,10 +4,10 @@ use super::byzantine;
 use super::plan::has_adversary;
 use crate::network_panel::timeout;
 use consensus_engine::comparison::{self, ComparisonError};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::LeaderModel;
-use consensus_engine::replay::{FaultRoles, substitute_leader};
-use consensus_engine::scenario::Scenario;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::LeaderModel;
+use consensus_simulation::replay::{FaultRoles, substitute_leader};
+use consensus_simulation::scenario::Scenario;
 use consensus_views::setup::Family;
 use consensus_views::setup::restart::is_authored;
 
@@ -69,9 +69,9 @@ pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::protocol::NodeId;
-    use consensus_engine::protocols::registry;
-    use consensus_engine::scenario::{LEADER, Verb};
+    use consensus_protocols::protocol::NodeId;
+    use consensus_protocols::protocols::registry;
+    use consensus_simulation::scenario::{LEADER, Verb};
     use consensus_views::setup;
 
     #[test]

@@ -4,10 +4,10 @@
 //! For example, a stall after the leader crashes may have a `NoLeader` spell during the election, and then an
 //! `Uncommitted` spell while the new leader replicates its entries.
 
-use consensus_engine::diagnosis::diagnose;
-use consensus_engine::diagnosis::stall::{self, Progress, RootCause, StallWatch};
-use consensus_engine::protocol::{LivenessCondition, NodeId};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{LivenessCondition, NodeId};
+use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::diagnosis::stall::{self, Progress, RootCause, StallWatch};
+use consensus_simulation::simulation::World;
 use consensus_views::setup::setting_words::with_labels;
 use consensus_views::state::run;
 

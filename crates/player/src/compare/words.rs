@@ -5,11 +5,11 @@
 use crate::compare::stalls::STALL_THRESHOLD_US;
 use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, NEVER, Reason, Stall, byzantine, has_leader};
 use crate::network_panel;
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem, growing_timeouts};
-use consensus_engine::replay::{hit_nodes, sides};
-use consensus_engine::scenario::{FOLLOWER, LEADER, Lateness, Model, Scenario, Verb};
 use consensus_narration::details::words::guarantee;
+use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, Problem, growing_timeouts};
+use consensus_simulation::properties::Name;
+use consensus_simulation::replay::{hit_nodes, sides};
+use consensus_simulation::scenario::{FOLLOWER, LEADER, Lateness, Model, Scenario, Verb};
 use consensus_views::english::{are, count, joined, nodes, number, short_seconds, upper};
 use consensus_views::setup;
 use consensus_views::state::origin::missing_rule;

@@ -6,11 +6,11 @@ pub(crate) mod omissions;
 mod repairs;
 pub mod words;
 
-use consensus_engine::protocol::known_settings::PRE_VOTE;
-use consensus_engine::protocol::{NodeSet, SettingValue};
-use consensus_engine::scenario::{Action, Verb};
-use consensus_engine::simulation::{EventKind, World};
 use consensus_narration::headline::{Headline, Suggestion, Try};
+use consensus_protocols::protocol::known_settings::PRE_VOTE;
+use consensus_protocols::protocol::{NodeSet, SettingValue};
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::interventions;
 use consensus_views::network::steps;
 use consensus_views::setup::restart;

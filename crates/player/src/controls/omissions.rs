@@ -1,8 +1,8 @@
 //! Lists the faults that a replay does not repeat, or not exactly.
 
 use super::words::describe_action;
-use consensus_engine::replay::{Deviation, Omission};
-use consensus_engine::scenario::{Action, FOLLOWER, LEADER, Scenario, Verb};
+use consensus_simulation::replay::{Deviation, Omission};
+use consensus_simulation::scenario::{Action, FOLLOWER, LEADER, Scenario, Verb};
 use consensus_views::english::short_seconds;
 use indexmap::{IndexMap, IndexSet};
 

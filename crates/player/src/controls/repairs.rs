@@ -2,9 +2,9 @@
 //! repair them. The page offers these repairs as buttons.
 
 use super::words;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Action, Verb};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::World;
 use consensus_views::interventions;
 use consensus_views::network::steps;
 use consensus_views::state::run;

@@ -1,7 +1,7 @@
 //! The labels of the buttons that add and repair faults, undo a change, and start again.
 
-use consensus_engine::protocol::{NodeSet, ProtocolInfo};
-use consensus_engine::scenario::{Action, Model, Scenario, Verb};
+use consensus_protocols::protocol::{NodeSet, ProtocolInfo};
+use consensus_simulation::scenario::{Action, Model, Scenario, Verb};
 use consensus_views::english::{joined, lower, nodes};
 use consensus_views::interventions;
 

@@ -2,8 +2,8 @@
 //! typical behaviour, its [`Point`], and the example uses the first seed that demonstrates it.
 
 use super::{Cell, SEEDS, Trial, advance, measure_progress, start};
-use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{Model, Scenario};
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::{Model, Scenario};
 use consensus_views::setup::{self, Liveness, Needs, Safety};
 
 /// How long before the leader becomes Byzantine the playback of an example starts, µs.

@@ -2,9 +2,9 @@
 //! guarantees share a row. Each table cell, a [`Square`], shows the progress curve of one run and a verdict on it.
 
 use super::{Cell, Map, SAMPLES, Trial, advance, measure_progress, start};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::Model;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::Model;
 use consensus_views::setup::{Family, Liveness, MODELS, Promise, Safety};
 
 /// The network conditions and faults of one column.

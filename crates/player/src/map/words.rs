@@ -2,8 +2,8 @@
 //! results of its runs, and the link to an example run.
 
 use super::{Cell, Point, Results, Trial};
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::{Problem, ProtocolInfo};
+use consensus_protocols::protocol::{Problem, ProtocolInfo};
+use consensus_simulation::properties::Name;
 use consensus_views::setup::{Liveness, Needs, Promise, Safety};
 
 pub const OPEN: &str = "Map of all protocols and networks";

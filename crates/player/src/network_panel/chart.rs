@@ -1,9 +1,9 @@
 //! The chart of the Network panel: a sample of the run's round trips, against the timeout. All times are in µs.
 
 use super::timeout;
-use consensus_engine::protocol::{NodeSet, TimingModel};
-use consensus_engine::simulation::{Event, EventKind, MessageRecord, MessageStatus, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeSet, TimingModel};
+use consensus_simulation::simulation::{Event, EventKind, MessageRecord, MessageStatus, World};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::state::run;
 
 /// The time axis has this many intervals, and each gets at most one sample.

@@ -5,11 +5,11 @@ use super::chart::{Measure, TimingChart};
 use super::sweep::{DURATION_US, Group, Outcome, Series};
 use super::timeout::range_ms;
 use super::words::{WITH_GROWTH, duration, range, timeout};
-use consensus_engine::english::percent;
-use consensus_engine::protocol::growing_timeouts;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::growing_timeouts;
+use consensus_simulation::english::percent;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 
 /// The number of samples that count as recent.
 const RECENT: usize = 10;

@@ -1,8 +1,8 @@
 //! The dial for the delay. Its lowest stop stands for the network's usual delays.
 
 use super::{Dial, words};
-use consensus_engine::scenario::{Lateness, Model, Network, Verb, bounds};
-use consensus_engine::simulation::World;
+use consensus_simulation::scenario::{Lateness, Model, Network, Verb, bounds};
+use consensus_simulation::simulation::World;
 
 const STOPS_MS: [u64; 13] = [50, 75, 100, 150, 200, 250, 300, 400, 600, 800, 1200, 1600, 2000];
 /// A network that is slow to begin with gets these multiples of its delay as further stops.

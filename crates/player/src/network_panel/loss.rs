@@ -1,9 +1,9 @@
 //! The dial for the share of lost messages.
 
 use super::{Dial, Unavailable, delay, words};
-use consensus_engine::english;
-use consensus_engine::scenario::{Links, Model, Scenario, Step};
-use consensus_engine::simulation::World;
+use consensus_simulation::english;
+use consensus_simulation::scenario::{Links, Model, Scenario, Step};
+use consensus_simulation::simulation::World;
 use consensus_views::setup::restart::is_authored;
 use consensus_views::setup::steps_with_times;
 

@@ -1,4 +1,4 @@
-//! The model of the Network panel. This module is internal, and can change in any release.
+//! The model of the Network panel.
 //!
 //! A *dial* is a slider for one property of a run. The delay changes from now on, through an intervention. The other
 //! dials change the scenario, and replay the run with the same faults up to the same time.
@@ -15,9 +15,9 @@ pub mod words;
 pub use outcome::{Baseline, Failover};
 pub use timeout::set_growth;
 
-use consensus_engine::protocol::growing_timeouts;
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::growing_timeouts;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 
 /// A new value for one dial.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use crate::timeline::curve::StoryCache;
 use crate::timeline::outages;
-use consensus_engine::scenario::{Action, LEADER, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, LeadershipInterval, Milestone, MilestoneKind, World};
+use consensus_simulation::scenario::{Action, LEADER, Scenario, Verb};
+use consensus_simulation::simulation::{EventKind, LeadershipInterval, Milestone, MilestoneKind, World};
 use consensus_views::setup::steps_with_times;
 
 /// How far a replaced run is continued, so that the comparison goes on while its replay plays.

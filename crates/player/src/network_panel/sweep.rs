@@ -1,11 +1,11 @@
 //! "How slow is too slow?": runs every replicated log at several positions of the delay dial, and counts its commands.
 
 use super::{delay, timeout};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{TimingModel, growing_timeouts};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Scenario, default_model, default_scenario};
-use consensus_engine::simulation::{Options, World};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{TimingModel, growing_timeouts};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Scenario, default_model, default_scenario};
+use consensus_simulation::simulation::{Options, World};
 use consensus_views::setup;
 use consensus_views::state::run;
 use std::sync::Arc;

@@ -1,10 +1,10 @@
 //! The dial for the timeouts. It shows the protocol's main timeout, and scales the others in proportion.
 
 use super::{Dial, words};
-use consensus_engine::protocol::liars::is_byzantine_setting;
-use consensus_engine::protocol::{Setting, SettingKind, SettingValue, TimingModel, growing_timeouts};
-use consensus_engine::protocols::flooding;
-use consensus_engine::scenario::Scenario;
+use consensus_protocols::protocol::liars::is_byzantine_setting;
+use consensus_protocols::protocol::{Setting, SettingKind, SettingValue, TimingModel, growing_timeouts};
+use consensus_protocols::protocols::flooding;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::setup::{self, effective_value, explicit_value};
 use std::collections::BTreeSet;
 

@@ -2,9 +2,9 @@
 
 use super::{Baseline, Failover, Turn, Unavailable, outcome};
 use crate::timeline::{self, curve::ProgressChart};
-use consensus_engine::protocol::{Problem, ProtocolInfo, TimingModel};
-use consensus_engine::scenario::{Links, Model, Network, Scenario};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Problem, ProtocolInfo, TimingModel};
+use consensus_simulation::scenario::{Links, Model, Network, Scenario};
+use consensus_simulation::simulation::World;
 
 pub const TITLE: &str = "Network";
 pub const HINT: &str = "Change the delay, the timeout and the loss of messages";

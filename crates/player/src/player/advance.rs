@@ -9,8 +9,8 @@
 use super::pace::SLOW;
 use super::{DEFAULT_SPEED_INDEX, DeliveryPause, Player, SPEEDS};
 use crate::timeline::goal::{self, Goal, RunUntil};
-use consensus_engine::scenario::Scheduler;
-use consensus_engine::simulation::{EventKind, InFlight};
+use consensus_simulation::scenario::Scheduler;
+use consensus_simulation::simulation::{EventKind, InFlight};
 use consensus_views::protocols::broadcast::held_back::nodes_with_gap;
 use consensus_views::state::violation::BrokenGuarantee;
 

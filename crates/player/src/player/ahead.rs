@@ -2,7 +2,7 @@
 //! trace when it reaches its node, but the page animates it travelling there before that.
 
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, Values, World};
+use consensus_simulation::simulation::{EventKind, Values, World};
 use consensus_views::colour;
 
 pub use consensus_stage::scene::Request;
@@ -73,7 +73,7 @@ fn request(world: &World) -> Option<Request> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::Verb;
+    use consensus_simulation::scenario::Verb;
     use consensus_views::setup;
 
     #[test]

@@ -2,10 +2,10 @@
 //! line. A *step* is an event in which a node runs a handler, and the *cursor* is the current position in the run.
 
 use super::Player;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocol::pseudocode::Rule;
 use consensus_engine::session::Session;
 use consensus_narration::algorithm::{self, Access, Algorithm, Reason};
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::pseudocode::Rule;
 use consensus_views::state::origin::is_broken_variant;
 
 /// The maximum number of events to search for a step or a line.

@@ -11,9 +11,9 @@
 
 use super::Player;
 use crate::view::View;
-use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
 use consensus_narration::beats::{self, Beat, BeatClaim};
 use consensus_narration::headline::Headline;
+use consensus_simulation::simulation::{Event, EventKind, MilestoneKind, World};
 use consensus_views::protocols::paxos;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::run;

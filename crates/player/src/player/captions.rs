@@ -1,10 +1,10 @@
 //! Plays a run with its author's *captions*: texts that each belong to a time, at which playback stops. They replace
-//! the generated text until the reader changes the run. This module is internal to the playground.
+//! the generated text until the reader changes the run.
 
 use super::Player;
-use consensus_engine::scenario::Recording;
-use consensus_engine::sorting::CompactSort;
 use consensus_narration::headline::Headline;
+use consensus_simulation::scenario::Recording;
+use consensus_simulation::sorting::CompactSort;
 use std::rc::Rc;
 
 /// What an author says about one moment of a run.

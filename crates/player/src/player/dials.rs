@@ -2,7 +2,7 @@
 
 use super::{Player, StartError};
 use crate::network_panel::{Dials, Turn, Unavailable, delay, words};
-use consensus_engine::scenario::Action;
+use consensus_simulation::scenario::Action;
 
 /// Returns the positions of the dials.
 pub fn dials(player: &Player) -> Dials {

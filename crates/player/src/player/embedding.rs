@@ -1,10 +1,10 @@
 //! Presents a run as a figure in course notes: its heading, the moment at which it starts, and its outcome.
 
 use super::Player;
-use consensus_engine::scenario::{Recording, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
 use consensus_narration::headline::Headline;
+use consensus_simulation::scenario::{Recording, link};
+use consensus_simulation::simulation::World;
 use consensus_views::claims::{Claim, LogClaim};
 use consensus_views::setup::restart;
 

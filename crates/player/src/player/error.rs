@@ -1,7 +1,7 @@
 //! The error of starting a run.
 
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::ScenarioError;
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::scenario::ScenarioError;
 use thiserror::Error;
 
 /// Why the player cannot start a scenario.

@@ -2,8 +2,8 @@
 //! control it and to restore a visitor's state.
 
 use super::Player;
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::Recording;
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::scenario::Recording;
 use std::mem::take;
 
 impl Player {

@@ -10,8 +10,8 @@
 
 use super::Player;
 use super::pace::SLOW;
-use consensus_engine::simulation::EventKind;
 use consensus_narration::beats::{Beat, BeatClaim, Fault, Story};
+use consensus_simulation::simulation::EventKind;
 use consensus_views::state::run;
 use serde::{Deserialize, Serialize};
 

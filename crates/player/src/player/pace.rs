@@ -2,8 +2,8 @@
 //! flight, and speeds up during idle periods, such as those with only heartbeats.
 
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
 use consensus_narration::moment;
+use consensus_simulation::simulation::World;
 use consensus_views::network;
 use consensus_views::state::{flights, run};
 
@@ -122,7 +122,7 @@ fn long_timeout_factor(world: &World) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::{Scheduler, library};
+    use consensus_simulation::scenario::{Scheduler, library};
     use consensus_views::setup;
 
     #[test]

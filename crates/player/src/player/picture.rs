@@ -2,11 +2,11 @@
 
 use super::Player;
 use crate::view::View;
-use consensus_engine::protocol::{Command, NodeId};
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::World;
 use consensus_narration::details::Details;
 use consensus_narration::headline::brief::Brief;
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 use consensus_stage::descriptions;
 use consensus_stage::detail::{Attention, Detail, Topic};
 use consensus_stage::topics::Topics;

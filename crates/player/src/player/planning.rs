@@ -3,8 +3,8 @@
 //! That scheduler needs milliseconds to plan an event, but remembers its plans. [`Planning`] repeats a *dry run* of the
 //! operation, on copies, and computes the missing plans between the attempts. The real operation is then fast.
 
-use consensus_engine::checker::adversary::plans;
-use consensus_engine::simulation::World;
+use consensus_checker::checker::adversary::plans;
+use consensus_simulation::simulation::World;
 
 /// The time for which a dry run may compute plans itself, ms.
 const DRY_RUN_MS: f64 = 40.0;

@@ -3,12 +3,12 @@
 use super::{Player, StartError};
 use crate::controls::words;
 use crate::network_panel::loss;
-use consensus_engine::diagnosis::stall::Repair;
-use consensus_engine::protocol::SettingValue;
-use consensus_engine::replay::{Binding, FaultReplay, FaultSchedule, Omission};
-use consensus_engine::scenario::{Scenario, Stop};
 use consensus_engine::session::Session;
 use consensus_narration::moment;
+use consensus_protocols::protocol::SettingValue;
+use consensus_simulation::diagnosis::stall::Repair;
+use consensus_simulation::replay::{Binding, FaultReplay, FaultSchedule, Omission};
+use consensus_simulation::scenario::{Scenario, Stop};
 use consensus_views::interventions;
 use consensus_views::setup::restart;
 use std::rc::Rc;

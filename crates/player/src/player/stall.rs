@@ -2,9 +2,9 @@
 
 use super::Player;
 use super::narrator::Narrator;
-use consensus_engine::diagnosis::stall::{self, Progress, StallWatch};
-use consensus_engine::diagnosis::{Diagnosis, diagnose};
-use consensus_engine::simulation::World;
+use consensus_simulation::diagnosis::stall::{self, Progress, StallWatch};
+use consensus_simulation::diagnosis::{Diagnosis, diagnose};
+use consensus_simulation::simulation::World;
 use consensus_views::setup::setting_words::with_labels;
 use consensus_views::state::names::name_commands;
 

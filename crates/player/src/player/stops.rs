@@ -7,9 +7,9 @@
 use super::Player;
 use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::{Narration, Run};
-use consensus_engine::scenario::{Intervention, link};
 use consensus_narration::headline::Headline;
 use consensus_narration::moment;
+use consensus_simulation::scenario::{Intervention, link};
 use consensus_views::labels;
 
 /// The maximum number of stops that [`Player::last_stop`] advances by.
@@ -139,8 +139,8 @@ impl Player {
 mod tests {
     use super::*;
     use crate::view::ViewOptions;
-    use consensus_engine::scenario::{Scenario, library};
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::{Scenario, library};
 
     fn slide(scenario: &Scenario) -> Player {
         let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };

@@ -1,13 +1,12 @@
-//! Lets the visitor take over a run and tell a story by hand, and hand the run back. This module is internal to the
-//! playground.
+//! Lets the visitor take over a run and tell a story by hand, and hand the run back.
 
 use super::changes::{Outcome, act_together};
 use super::{DEFAULT_SPEED_INDEX, Player, SPEEDS};
 use crate::controls::words;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Action;
-use consensus_engine::scenario::{Model, Scheduler, Verb};
 use consensus_narration::command::input::{self, CommandError};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Action;
+use consensus_simulation::scenario::{Model, Scheduler, Verb};
 
 /// Returns whether the switch is on: the visitor delivers the messages, rather than the network or a script.
 pub fn is_on(player: &Player) -> bool {

@@ -5,8 +5,8 @@ use super::watch::Watch;
 use super::{DEFAULT_SPEED_INDEX, Player, SPEEDS};
 use consensus_engine::evaluation::Intervals;
 use consensus_engine::learning::Challenge;
-use consensus_engine::scenario::{Action, Condition};
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Action, Condition};
 use consensus_views::setup::by_hand::is_played_by_hand;
 use std::rc::Rc;
 

@@ -2,8 +2,8 @@
 //! each of them has held at some point.
 
 use consensus_engine::evaluation::{Evaluation, Intervals, holds};
-use consensus_engine::scenario::Condition;
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::Condition;
 
 /// The conditions, and which of them have held.
 #[derive(Clone, Default)]

@@ -6,7 +6,7 @@ use crate::timeline;
 use crate::timeline::goal::RunUntil;
 use crate::timeline::status::PlaybackStatus;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Branch, EndReason};
+use consensus_simulation::simulation::{Branch, EndReason};
 use consensus_views::interventions;
 
 pub use super::branch::BranchLine;
@@ -107,8 +107,8 @@ fn fork_point(branch: &Branch, branches: &[Branch]) -> Option<(usize, u64)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::protocol::NodeId;
-    use consensus_engine::scenario::Verb;
+    use consensus_protocols::protocol::NodeId;
+    use consensus_simulation::scenario::Verb;
     use consensus_views::setup;
 
     #[test]

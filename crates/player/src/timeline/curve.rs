@@ -5,12 +5,12 @@
 //! *head*, the newest simulated state, which is later than the displayed state if the user has stepped back.
 
 use crate::timeline::status::PlaybackStatus;
-use consensus_engine::diagnosis::Diagnosis;
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, EventKind, Milestone, MilestoneKind, Period, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::diagnosis::Diagnosis;
+use consensus_simulation::scenario::Scheduler;
+use consensus_simulation::simulation::{Event, EventKind, Milestone, MilestoneKind, Period, World};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::network::subjects::is_about_delays;
 use consensus_views::state::deliveries::delivery;
 use consensus_views::state::run;
@@ -241,7 +241,7 @@ fn mark(world: &World, milestone: &Milestone) -> Option<Mark> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::{Model, Scenario, Verb, library};
+    use consensus_simulation::scenario::{Model, Scenario, Verb, library};
     use consensus_views::setup;
 
     fn story(session: &Session, shown: u64, cache: &mut StoryCache) -> ProgressChart {

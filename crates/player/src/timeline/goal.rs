@@ -1,8 +1,8 @@
 //! The stop conditions of "run until", which plays a run until, for example, a leader is elected.
 
-use consensus_engine::properties::Status;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{MilestoneKind, World};
+use consensus_simulation::properties::Status;
+use consensus_simulation::simulation::{MilestoneKind, World};
 
 /// A condition at which playback stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,7 +79,7 @@ fn last_event_has_milestone(world: &World, predicate: impl Fn(MilestoneKind) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
+    use consensus_simulation::scenario::library;
     use consensus_views::setup;
 
     fn until(session: &mut Session, goal: Goal) -> bool {
@@ -122,7 +122,7 @@ mod tests {
             for _ in 0..scenario.nodes {
                 session.step();
             }
-            let holds = |property: &consensus_engine::properties::Property| {
+            let holds = |property: &consensus_simulation::properties::Property| {
                 !matches!(property.status, Status::Violated { .. } | Status::Stalled { .. })
             };
             assert!(session.properties().iter().all(holds), "{}: nothing is violated at the start", bug.stem);

@@ -1,12 +1,12 @@
 //! Finds the *outages* of a replicated log: the long intervals in which nothing is committed, while a client waits or
-//! the leader is missing. All times are in µs. This module is internal to the page.
+//! the leader is missing. All times are in µs.
 //!
 //! An outage begins with the wait or the vacancy that first lasts long enough. That depends only on the past, so the
 //! start stays where it is while the run goes on.
 
-use consensus_engine::scenario::Scheduler;
-use consensus_engine::simulation::World;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::scenario::Scheduler;
+use consensus_simulation::simulation::World;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::english::short_seconds;
 use consensus_views::state::run;
 use consensus_views::state::violation::fork_time;

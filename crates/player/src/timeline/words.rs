@@ -2,7 +2,7 @@
 
 use crate::timeline::curve::{DisruptionKind, MarkKind};
 use crate::timeline::goal::Goal;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_protocols::protocol::{NodeId, Problem};
 
 pub const LABEL: &str = "Time";
 pub const PLAY: &str = "Play";

@@ -9,7 +9,7 @@
 
 use crate::answer::Cell;
 use crate::position::{Diagram, Event, Process};
-use consensus_engine::english::{and, form};
+use consensus_simulation::english::{and, form};
 
 /// A message of a diagram.
 #[derive(Clone, Debug)]

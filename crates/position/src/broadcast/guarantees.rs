@@ -7,7 +7,7 @@ use super::execution::Execution;
 use super::verdict::abridged_list;
 use crate::answer::{Cell, Finding};
 use crate::position::Event;
-use consensus_engine::english::{self, form};
+use consensus_simulation::english::{self, form};
 
 const AGREEMENT: &str = "Agreement holds: all correct processes deliver the same messages.";
 

@@ -8,7 +8,7 @@ use super::execution::{Execution, Message, format_clock};
 use super::rules::Order;
 use super::verdict::abridged_list;
 use crate::answer::{Cell, Detail, Finding};
-use consensus_engine::english;
+use consensus_simulation::english;
 
 /// A message that a process cannot deliver when it arrives.
 struct HeldMessage {

@@ -20,7 +20,7 @@ pub use execution::Execution;
 
 use crate::answer::{Answer, Cell, Facts, Finding};
 use crate::position::Diagram;
-use consensus_engine::english;
+use consensus_simulation::english;
 use rules::Order;
 use std::collections::BTreeSet;
 use verdict::Verdict;

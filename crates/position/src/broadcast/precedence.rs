@@ -10,7 +10,7 @@ use super::execution::{Delivery, Execution};
 use super::rules::{Order, disagreements};
 use super::verdict::{Verdict, Violation, abridged_list, join_clauses};
 use crate::answer::{Cell, Finding};
-use consensus_engine::english::{self, form};
+use consensus_simulation::english::{self, form};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 

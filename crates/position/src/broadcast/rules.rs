@@ -4,9 +4,9 @@
 //! a minimal history.
 
 use super::execution::Message;
-use consensus_engine::properties::history::{BroadcastHistory, BroadcastMessage, OtherDelivery};
-use consensus_engine::properties::rules::{causal_order, fifo_order, total_order};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::properties::history::{BroadcastHistory, BroadcastMessage, OtherDelivery};
+use consensus_simulation::properties::rules::{causal_order, fifo_order, total_order};
 
 /// An order that makes a message wait for earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The verdict on one ordering guarantee (FIFO, causal or total) of a broadcast diagram, and helpers for its text.
 
 use crate::answer::{Cell, Detail, Finding};
-use consensus_engine::english::{self, count};
+use consensus_simulation::english::{self, count};
 
 /// The maximum number of violations in the main finding.
 const MAX_MAIN_VIOLATIONS: usize = 2;

@@ -5,7 +5,7 @@ use super::execution::Execution;
 use crate::answer::{Cell, Run};
 use crate::player::{MessageFilter, Player, describe_renaming, node_id};
 use crate::position::Event;
-use consensus_engine::scenario::Count;
+use consensus_simulation::scenario::Count;
 use serde_json::json;
 
 /// The protocols to try, the simplest first. The later ones can play a diagram in which messages are held back.

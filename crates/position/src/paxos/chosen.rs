@@ -14,9 +14,9 @@ use super::refutation::{describe_acceptance, explain_required_report};
 use super::script;
 use super::search::{Budget, GaveUp, Goal, search};
 use crate::answer::{Finding, Proof};
-use consensus_engine::english::{and, form};
-use consensus_engine::protocol::NodeSet;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::english::{and, form};
+use consensus_simulation::sorting::CompactSort;
 
 /// Whether a value is chosen, considering all runs that lead to the position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

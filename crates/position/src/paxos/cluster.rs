@@ -8,9 +8,9 @@
 use super::numbering::{Numbering, Rank};
 use crate::answer::Cell;
 use crate::position::{Acceptor, Acceptors, Ballot, Promised, Proposal, Request};
-use consensus_engine::english::{and, number, or};
-use consensus_engine::protocol::{NodeId, NodeSet, majority};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, NodeSet, majority};
+use consensus_simulation::english::{and, number, or};
+use consensus_simulation::sorting::CompactSort;
 use std::collections::BTreeSet;
 
 /// An index into [`Cluster::values`].

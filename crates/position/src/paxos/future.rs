@@ -14,8 +14,8 @@ use super::numbering::Rank;
 use super::script;
 use super::search::{Budget, GaveUp, Goal, search};
 use crate::answer::{Detail, Finding, Proof, Run};
-use consensus_engine::english::{and, form, or};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::english::{and, form, or};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 

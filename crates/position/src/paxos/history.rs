@@ -4,7 +4,7 @@
 
 use super::cluster::{Cluster, Value};
 use super::numbering::Rank;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// A proposal with its acceptors.
 #[derive(Clone, Copy, Debug)]

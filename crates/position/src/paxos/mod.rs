@@ -27,7 +27,7 @@ use crate::answer::{Answer, Effort, Facts, Finding};
 use crate::position::{Acceptors, MAX_NODES, Request};
 use chosen::Chosen;
 use cluster::{Cluster, PROMISE, SPARE_BALLOTS, cells};
-use consensus_engine::english::{and, form, number};
+use consensus_simulation::english::{and, form, number};
 use future::Future;
 use history::History;
 use refutation::Refutation;

@@ -2,7 +2,7 @@
 //! solver uses ranks to count how many ballots fit between two others.
 
 use crate::position::{Acceptors, Ballot, Promised, Request};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use std::ops::RangeInclusive;
 
 /// The one-based index of a ballot among all possible ballots. A ballot without a proposer is its own rank.

@@ -10,8 +10,8 @@
 use super::cluster::{Cluster, PROMISE, PROPOSAL, Value, cells};
 use super::numbering::Rank;
 use crate::answer::{Cell, Finding};
-use consensus_engine::english::{and, form, number};
-use consensus_engine::protocol::NodeSet;
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::english::{and, form, number};
 use std::collections::BTreeSet;
 
 /// A proof that a position cannot occur.

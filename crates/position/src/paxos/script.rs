@@ -15,9 +15,9 @@ use crate::answer::{Panel, Run};
 use crate::error::ScriptError;
 use crate::player::{MessageFilter, Player, describe_renaming};
 use crate::position::{Acceptors, Position, Promised};
-use consensus_engine::english::form;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::Count;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::english::form;
+use consensus_simulation::scenario::Count;
 use serde_json::json;
 use std::collections::BTreeSet;
 

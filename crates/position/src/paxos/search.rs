@@ -18,7 +18,7 @@ use super::cluster::{Cluster, SPARE_BALLOTS, Value, subsets};
 use super::history::{History, Vote};
 use super::numbering::Rank;
 use crate::answer::Effort;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use std::cell::Cell;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

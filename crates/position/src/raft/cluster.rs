@@ -3,7 +3,7 @@
 
 use super::history::Log;
 use crate::position::{Entry, Logs, Term};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 
 /// The value in `max_terms` for a node whose current term is unrestricted.
 pub const ANY_TERM: Term = Term::MAX;

@@ -11,7 +11,7 @@
 
 use super::history::{Leadership, Log, common_prefix_len, last_term_and_index};
 use crate::position::Term;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 
 /// A possible continuation: some further terms, and the logs that result.
 #[derive(Clone, Debug)]

@@ -4,7 +4,7 @@ use super::cluster::Cluster;
 use super::future::Future;
 use super::history::{common_prefix_len, last_term};
 use crate::position::Term;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 
 /// A node that can become leader with its current log.
 pub struct Candidate {

@@ -14,7 +14,7 @@ use super::rows::{Item, Row};
 use super::tokens::{Token, check_length};
 use super::words::{self, ALL, Meaning};
 use crate::position::{Kind, MAX_NODES};
-use consensus_engine::english;
+use consensus_simulation::english;
 
 /// The named rows of a text, whose states are not parsed yet.
 pub struct Cluster {

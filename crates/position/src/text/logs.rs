@@ -25,7 +25,7 @@ use super::tokens::{
 use super::words::Meaning;
 use super::{indexes, prose, spacing};
 use crate::position::{Entry, Leader, Logs, MAX_ENTRIES, MAX_TERMS, Server, Term};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use std::collections::BTreeSet;
 
 const TERM_OR_ENTRY: &str = "This could be the node’s term or an entry.";

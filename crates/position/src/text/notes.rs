@@ -14,7 +14,7 @@ use super::mistake::{Location, Result};
 use super::names::{self, Name};
 use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, TokenKind, skip_while};
 use super::words::{ALL, Meaning, term_digits};
-use consensus_engine::english;
+use consensus_simulation::english;
 
 /// The notes about one node, each with its location in the text.
 #[derive(Clone, Debug, Default)]

@@ -1,4 +1,4 @@
-//! The logic and the text of the page's forms. This module is internal, and can change in any release.
+//! The logic and the text of the page's forms.
 
 pub mod number;
 pub mod settings;

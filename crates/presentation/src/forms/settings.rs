@@ -1,10 +1,10 @@
 //! Finds the settings of a run that contradict each other or cannot take effect, and words them for the settings
 //! dialog. A field is identified by its label.
 
-use consensus_engine::protocol::SettingValue;
-use consensus_engine::protocol::known_settings::{CLOCK_DRIFT_PPM, LEASE_READS};
-use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
-use consensus_engine::scenario::{Links, Model, Scenario, ScenarioError, Scheduler, Verb, bounds};
+use consensus_protocols::protocol::SettingValue;
+use consensus_protocols::protocol::known_settings::{CLOCK_DRIFT_PPM, LEASE_READS};
+use consensus_protocols::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
+use consensus_simulation::scenario::{Links, Model, Scenario, ScenarioError, Scheduler, Verb, bounds};
 use consensus_views::english::upper;
 use consensus_views::setup::{self, LateMessages, setting_words as words};
 

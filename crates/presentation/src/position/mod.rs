@@ -1,7 +1,5 @@
 //! The editor, figures and reports for positions. A position is a cluster state that the user types, such as the Raft
 //! logs from an exam. The crate `consensus-position` parses it and decides whether it can occur.
-//!
-//! This module is internal, and can change in any release.
 
 pub mod address;
 pub mod board;

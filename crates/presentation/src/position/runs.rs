@@ -1,10 +1,10 @@
 //! Builds links to witness runs: simulated runs that reach a position (a cluster state that the user types).
 
 use super::address;
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::{Recording, RecordingError, Scenario, ScenarioError, link};
 use consensus_engine::session::Session;
 use consensus_position::{Effort, Mistake, Position, Run, answer};
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::scenario::{Recording, RecordingError, Scenario, ScenarioError, link};
 use thiserror::Error;
 
 /// Why there is no link to a run that reaches a position.

@@ -4,13 +4,13 @@ use super::item::{Item, Kind, Target};
 use super::{Index, words};
 use crate::teaching::learning::course::pages;
 use crate::teaching::practice::KINDS;
-use consensus_engine::erased::AnyProtocol;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_engine::protocol::pseudocode::{Part, Switch};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::library;
 use consensus_player::glossary::ENTRIES;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::pseudocode::{Part, Switch};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::library;
 use consensus_views::setup::setting_words;
 use serde_json::Value;
 

@@ -8,7 +8,7 @@
 
 use super::item::{Item, Kind, Target, Tier};
 use super::{Index, MAX_TEXT_WEIGHT, Word, tokens, words};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use std::cmp::Reverse;
 use std::ops::Range;
 

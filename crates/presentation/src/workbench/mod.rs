@@ -6,12 +6,10 @@
 pub mod steps;
 pub mod words;
 
-use consensus_engine::simulation::World;
 use consensus_narration::headline::program;
+use consensus_simulation::simulation::World;
 use consensus_views::state::violation::BrokenGuarantee;
 use consensus_workbench::unmet_goal;
-
-pub use consensus_views::state::origin::{is_correct_built_in as is_proven, is_javascript, may_be_leaderless};
 
 /// Describes the guarantee or rule that a run has violated, or the progress or goal that it has missed. Returns `None`
 /// if nothing went wrong.

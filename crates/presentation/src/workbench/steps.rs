@@ -4,11 +4,12 @@
 //! from a node to itself belongs to the step that caused it. The *cursor* is the point in the run that the user sees.
 
 use super::words;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
-use consensus_engine::session::{Session, describe};
-use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
-use consensus_engine::trace::{TraceEvent, Tracer};
+use consensus_engine::session::Session;
 use consensus_narration::details::node::{NodeDetail, Variable, WorldBefore};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Problem};
+use consensus_simulation::report::describe;
+use consensus_simulation::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_simulation::trace::{TraceEvent, Tracer};
 use consensus_views::colour::{Label, Names};
 use consensus_views::english::upper;
 use consensus_views::state::run;

@@ -1,7 +1,7 @@
 //! The labels and messages of the workbench, where users write and run their own protocols in JavaScript.
 
-use consensus_engine::protocol::NodeId;
 use consensus_narration::details::node::Variable;
+use consensus_protocols::protocol::NodeId;
 
 // Opening the workbench.
 pub const YOURS: &str = "Your own";

@@ -1,4 +1,4 @@
-//! The setting `growing_timeouts`, which the leader-based logs share. This module is internal.
+//! The setting `growing_timeouts`, which the leader-based logs share.
 //!
 //! Under partial synchrony, delays have a bound that no node knows. Timeouts that keep growing exceed it in the end
 //! (Dwork, Lynch and Stockmeyer 1988, §4). Each node multiplies its timeouts by a factor, which doubles whenever the

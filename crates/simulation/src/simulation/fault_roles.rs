@@ -1,5 +1,4 @@
-//! Describes faults by the nodes that they hit and by the roles of those nodes. This module is internal, and can change
-//! in any release.
+//! Describes faults by the nodes that they hit and by the roles of those nodes.
 
 use crate::scenario::Verb;
 use consensus_protocols::protocol::{NodeId, NodeSet};

@@ -1,5 +1,5 @@
 //! Moves the faults of a script to the nodes that have the same roles as in an earlier run, whose leaders may have been
-//! other nodes. This module is internal, and can change in any release.
+//! other nodes.
 //!
 //! The script names nodes by their ids in the earlier run, its *labels*. Each fault is bound to nodes when it begins,
 //! and its repair gets the same nodes.

@@ -15,7 +15,7 @@ use super::twins;
 use crate::detail::Topic;
 use crate::evidence::Fact;
 use crate::words::{self, LineState};
-use consensus_engine::protocol::Problem;
+use consensus_protocols::protocol::Problem;
 use consensus_views::geometry::{Point, Rect};
 use consensus_views::protocols::logs::Holders;
 use consensus_views::protocols::twins::side_note;

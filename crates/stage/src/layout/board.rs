@@ -19,8 +19,8 @@ use super::work::WorkArea;
 use super::{network, parked, ring, tray};
 use crate::detail::Topic;
 use crate::evidence::Fact;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::logs::overview::Overview;
 

@@ -9,7 +9,7 @@ use crate::detail::Topic;
 use crate::inboxes::{Inboxes, Waiting};
 use crate::signs::{Glyph, Sign};
 use crate::words;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_views::english;
 use consensus_views::geometry::{Point, Rect};
 use consensus_views::text;

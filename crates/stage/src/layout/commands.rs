@@ -5,8 +5,8 @@ use super::content::Content;
 use super::row::Row;
 use super::sizes::{Room, Sizes};
 use crate::detail::Topic;
-use consensus_engine::protocol::NodeId;
 use consensus_narration::command::words;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::Rect;
 use consensus_views::text;
 

@@ -8,8 +8,8 @@ use super::gutter::Gutter;
 use super::row::Row;
 use super::sizes::{Room, Sizes};
 use super::twins;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::geometry::Rect;
 
 /// The maximum diameter of a node, and the width of the column that shows its role, px.

@@ -7,7 +7,7 @@
 use super::cards::Inbox;
 use super::countdown::Countdown;
 use super::lanes::{self, Lanes};
-use consensus_engine::protocol::{ClientId, Command, NodeId, NodeSet, liars};
+use consensus_protocols::protocol::{ClientId, Command, NodeId, NodeSet, liars};
 use consensus_views::geometry::{Point, Rect};
 
 /// The fraction of the gutter that message paths leave free for labels and inboxes during a beat (a narrated step).

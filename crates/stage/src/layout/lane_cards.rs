@@ -8,8 +8,8 @@ use super::lanes::Lanes;
 use super::sizes::MIN_TOUCH_TARGET;
 use crate::inboxes::Waiting;
 use crate::signs::Glyph;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::geometry::{Point, Rect};
 use std::f64::consts::TAU;
 

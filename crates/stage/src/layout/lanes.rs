@@ -1,9 +1,8 @@
 //! Lays out the links between the nodes. A link has a straight *lane* for each direction, and messages keep to the right.
-//! This module is internal to the playground.
 
 use super::arc::Arc;
 use crate::links::{Delay, LinkState, Links};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_views::geometry::{Point, Rect};
 use consensus_views::state::cluster::Cluster;
 

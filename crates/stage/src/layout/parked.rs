@@ -1,10 +1,10 @@
 //! Lays out the messages that a node has received but holds back. They are *parked* in its row after its last delivery,
-//! behind an empty slot for the message that is missing. This module is internal to the playground.
+//! behind an empty slot for the message that is missing.
 
 use super::content::Content;
 use super::scale::{self, Span};
 use super::sizes::{Room, Sizes};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::broadcast::held_back::Name;
 

@@ -3,7 +3,7 @@
 use super::arc::Arc;
 use super::gutter::Gutter;
 use super::lanes::{END_GAP, edge_towards};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::Point;
 
 /// The distance between a lane and the middle of its link, as a fraction of the font size.

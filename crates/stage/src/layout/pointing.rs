@@ -1,9 +1,8 @@
-//! Finds the link under the pointer, and the partition that a drag across the ring draws. This module is internal to
-//! the playground.
+//! Finds the link under the pointer, and the partition that a drag across the ring draws.
 
 use super::flow::Flow;
 use super::gutter::Gutter;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_views::geometry::Point;
 
 /// The length from which a drag draws a partition, px.

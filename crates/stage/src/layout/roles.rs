@@ -8,7 +8,7 @@ use super::sizes::Sizes;
 use crate::detail::Topic;
 use crate::evidence::Fact;
 use crate::words;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::logs::List;
 use consensus_views::protocols::paxos;

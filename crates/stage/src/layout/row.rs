@@ -10,7 +10,7 @@ use super::ring;
 use super::roles::{self, RoleLine};
 use super::sizes::{MIN_GUTTER, Room, Sizes};
 use crate::evidence::Fact;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_views::geometry::{Point, Rect};
 
 /// The indent of the role when it is above the log, px. It keeps the text clear of a commit line before the first

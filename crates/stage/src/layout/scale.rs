@@ -1,8 +1,7 @@
 //! Places the tiles and the segments of stripes along the rows. All rows share one scale, so equal logs look equal.
-//! This module is internal to the playground.
 
 use super::sizes::Sizes;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::protocols::logs::STRIPES_PER_COLUMN;
 use consensus_views::protocols::logs::overview::{Overview, Segment, UNCOMMITTED_PARTS};
 

@@ -4,7 +4,7 @@
 //! marker per node that is filled once that node has been heard, followed by a label. If space is short, the label is
 //! shortened first. Then the seats get narrower, and finally a count such as "2 of 3" replaces them.
 
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::work::{Tally, Work};
 use consensus_views::text;

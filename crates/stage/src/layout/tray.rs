@@ -3,7 +3,7 @@
 use super::content::Content;
 use super::row::Row;
 use super::sizes::Room;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::Rect;
 
 /// The height of one message, in a wide and in a compact tray, px.

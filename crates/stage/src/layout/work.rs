@@ -7,7 +7,7 @@ use super::content::Content;
 use super::row::Row;
 use super::sizes::{Room, Sizes, WorkLocation};
 use super::tallies::{PlacedTally, TallyLayout};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::Rect;
 use consensus_views::protocols::logs::EntryStyle;
 use consensus_views::protocols::work::{Chip, Work};

@@ -7,7 +7,7 @@ use super::Wave;
 use crate::scene::Scene;
 use crate::signs::Sign;
 use crate::words;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::text;
 
 /// The width of a line's icon and gaps, as a multiple of the font size.

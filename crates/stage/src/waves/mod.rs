@@ -13,7 +13,7 @@ pub use lines::WaveLines;
 use super::scene::Scene;
 use super::signs::Sign;
 use super::traffic::{FrameState, Traffic};
-use consensus_engine::protocol::{MessageKind, NodeId, NodeSet};
+use consensus_protocols::protocol::{MessageKind, NodeId, NodeSet};
 use consensus_views::state::names::name_value;
 use grouping::{Key, Message};
 

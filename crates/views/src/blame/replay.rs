@@ -5,12 +5,12 @@
 //! kinds of fault an assumption rules out.
 
 use super::Culprit;
-use consensus_engine::properties::Assumption::{self, *};
-use consensus_engine::protocol::SettingValue;
-use consensus_engine::protocol::liars::{LIARS, is_byzantine_setting};
-use consensus_engine::scenario::{Action, Disk, Model, Network, Recording, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::SettingValue;
+use consensus_protocols::protocol::liars::{LIARS, is_byzantine_setting};
+use consensus_simulation::properties::Assumption::{self, *};
+use consensus_simulation::scenario::{Action, Disk, Model, Network, Recording, Scenario, Scheduler, Step, Verb};
+use consensus_simulation::simulation::World;
 
 /// The default delay bound Δ when an asynchronous network is replaced by a synchronous one.
 const DELTA_US: u64 = 50_000;

@@ -2,7 +2,7 @@
 //! defines when it is true.
 
 use crate::english::{are, count, nodes, number, upper};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// A claim about a broadcast.
 #[derive(Clone, Debug, PartialEq)]

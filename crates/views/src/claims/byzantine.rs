@@ -7,8 +7,8 @@ use crate::english::{are, count, nodes, number};
 use crate::state::origin::is_correct_built_in;
 use crate::state::run;
 use crate::state::safety::outside_model;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::simulation::World;
 
 /// A statement about Byzantine nodes. The comment on each variant defines when it is true.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,8 +1,7 @@
-//! The statements that the page can make about the visitor's latest change to a run, and their text. This module is
-//! internal to the playground.
+//! The statements that the page can make about the visitor's latest change to a run, and their text.
 
 use crate::english::{count, short_seconds, upper};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// What has happened to a single message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

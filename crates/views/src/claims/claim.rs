@@ -4,7 +4,7 @@ use super::{
     BroadcastClaim, ByzantineClaim, DecisionClaim, LogClaim, NetworkClaim, NodeClaim, OrderClaim, PaxosClaim,
     RoundClaim, StallClaim, Verdict, change::ChangeClaim, decision::DuelClaim, limit::LimitClaim,
 };
-use consensus_engine::protocol::ProtocolInfo;
+use consensus_protocols::protocol::ProtocolInfo;
 
 /// Declares [`Claim`] with a variant and a `From` implementation for each type of claim.
 macro_rules! claim {

@@ -2,7 +2,7 @@
 //! defines when it is true.
 
 use crate::english::{are, have, nodes, number, thousands};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// A claim about proposers that interrupt each other, in a run that has ended without a decision.
 #[derive(Clone, Debug, PartialEq)]

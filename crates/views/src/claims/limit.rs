@@ -1,8 +1,8 @@
 //! The statements that the page can make about a limit or a choice of the simulator that shapes a result, and their
-//! text. This module is internal to the playground.
+//! text.
 
 use crate::english::{have, nodes, short_seconds};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// A statement about a limit. The comment on each variant defines when it is true.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,8 +5,8 @@
 
 use super::nodes::QuorumSize;
 use crate::english::{count, joined, nodes, number, quoted, upper};
-use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo};
-use consensus_engine::protocols::registry;
+use consensus_protocols::protocol::{NodeId, NodeSet, ProtocolInfo};
+use consensus_protocols::protocols::registry;
 
 /// How a protocol finds a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@
 //! *late* if it takes longer than Δ or, in the asynchronous model, more than twice the usual delay.
 
 use crate::english::{count, short_seconds, upper};
-use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo, TimingModel};
+use consensus_protocols::protocol::{NodeId, Problem, ProtocolInfo, TimingModel};
 
 /// A claim about the network. Times are in µs.
 #[derive(Clone, Debug, PartialEq)]

@@ -6,7 +6,7 @@
 
 use crate::english::{are, have, nodes, number, short_seconds};
 use crate::perspective::LastSeen;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, ProtocolInfo};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, ProtocolInfo};
 
 /// The size of a quorum: `need` out of `members` nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,9 +8,9 @@ use crate::protocols::broadcast::counterexample::{Counterexample, Order};
 use crate::setup::prelude::{QUESTION, REPLY};
 use crate::state::origin::is_correct_built_in;
 use crate::state::run;
-use consensus_engine::properties::Assumption;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::simulation::World;
 
 /// A claim about the order of deliveries, or about how a protocol without a leader finds it.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,7 +3,7 @@
 
 use super::nodes::QuorumSize;
 use crate::english::quoted;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// A claim about a ballot.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,7 +2,7 @@
 //! The comment on each variant defines when it is true.
 
 use crate::english::{count, number, upper};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 /// Why a value has not reached every node of FloodSet in its first round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

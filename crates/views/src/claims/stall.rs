@@ -1,8 +1,8 @@
 //! The statements that the page can make about a run that has stopped making progress, and their text.
 
 use crate::english::{nodes, short_seconds};
-use consensus_engine::diagnosis::stall::RootCause;
-use consensus_engine::protocol::NodeSet;
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::diagnosis::stall::RootCause;
 
 /// A statement about a stalled run. The comment on each variant defines when it is true.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,9 +2,9 @@
 //! The comment on each variant defines when it is true.
 
 use crate::english::upper;
-use consensus_engine::diagnosis::Cause;
-use consensus_engine::properties::{Assumption, Name};
-use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo};
+use consensus_protocols::protocol::{NodeId, Problem, ProtocolInfo};
+use consensus_simulation::diagnosis::Cause;
+use consensus_simulation::properties::{Assumption, Name};
 
 /// A claim about a guarantee.
 #[derive(Clone, Debug, PartialEq)]
@@ -117,7 +117,7 @@ fn explain_violation(name: &str) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::protocols::registry;
+    use consensus_protocols::protocols::registry;
 
     #[test]
     fn a_property_with_a_cryptic_name_is_explained() {

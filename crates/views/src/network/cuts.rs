@@ -5,10 +5,10 @@
 //! both.
 
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Action, Verb};
-use consensus_engine::simulation::World;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::World;
+use consensus_simulation::sorting::CompactSort;
 use std::iter::once;
 
 /// Returns the groups of the current partition, or a single group if there is none. The nodes that were never cut off

@@ -16,9 +16,9 @@ pub use timing::{Outlook, Timing};
 
 use crate::state::flights::{News, sample};
 use crate::state::run;
-use consensus_engine::protocol::TimingModel;
-use consensus_engine::scenario::{Model, Verb};
-use consensus_engine::simulation::{InFlight, MessageStatus, World};
+use consensus_protocols::protocol::TimingModel;
+use consensus_simulation::scenario::{Model, Verb};
+use consensus_simulation::simulation::{InFlight, MessageStatus, World};
 
 /// The number of messages whose delays are shown.
 pub const RECENT: usize = 48;

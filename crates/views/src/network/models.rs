@@ -1,6 +1,6 @@
 //! The names of the network models.
 
-use consensus_engine::scenario::Model;
+use consensus_simulation::scenario::Model;
 
 /// Returns the indefinite article for a model's name, with a trailing space, as in "over a synchronous network".
 pub fn article(model: Model) -> &'static str {

@@ -3,9 +3,9 @@
 //!
 //! Δ is the bound on delays, GST is the time from which that bound holds, and f is the number of tolerated faults.
 
-use consensus_engine::protocol::{LivenessCondition, ProtocolInfo, TimingModel};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Model;
+use consensus_protocols::protocol::{LivenessCondition, ProtocolInfo, TimingModel};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Model;
 
 /// The guarantees of one protocol in one network model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,9 @@
 //! Builds the script steps with which a visitor disrupts the network's timing or restores it: destabilising and
 //! stabilising a partially synchronous network, and starting and stopping an adversary.
 
-use consensus_engine::protocol::{Problem, SettingKind, SettingValue};
-use consensus_engine::scenario::{Lateness, Model, Scenario, Scheduler, Verb, bounds};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Problem, SettingKind, SettingValue};
+use consensus_simulation::scenario::{Lateness, Model, Scenario, Scheduler, Verb, bounds};
+use consensus_simulation::simulation::World;
 
 /// The minimum timeout that delays in an unstable network must exceed, ms. It is above every protocol's default, so
 /// all protocols see the same delays, and no message of the default unstable period arrives before that period ends.

@@ -2,8 +2,8 @@
 //! stabilisation time and the nodes' clocks only if they do. A *lapse* is a period in which the timing bounds fail.
 
 use crate::state::run;
-use consensus_engine::scenario::{Model, Verb, default_network};
-use consensus_engine::simulation::{LapseCause, World};
+use consensus_simulation::scenario::{Model, Verb, default_network};
+use consensus_simulation::simulation::{LapseCause, World};
 
 /// Returns whether delays matter in this run. They do not in a partially synchronous network whose messages are on
 /// time, even while a node is crashed, paused or cut off.

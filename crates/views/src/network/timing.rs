@@ -4,9 +4,9 @@
 
 use super::promise::{Lost, Promise};
 use crate::state::{origin, safety};
-use consensus_engine::properties::Assumption;
-use consensus_engine::scenario::{Model, Scheduler};
-use consensus_engine::simulation::{Lapse, LapseCause, World};
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::scenario::{Model, Scheduler};
+use consensus_simulation::simulation::{Lapse, LapseCause, World};
 
 /// Whether a run meets the timing bounds of its model. Times are in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,9 +6,9 @@ use super::models;
 use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing};
 use crate::claims::verdict::{breach, lost_guarantee};
 use crate::english::{short_seconds, upper};
-use consensus_engine::protocol::ProtocolInfo;
-use consensus_engine::scenario::{Model, Verb};
-use consensus_engine::simulation::LapseCause;
+use consensus_protocols::protocol::ProtocolInfo;
+use consensus_simulation::scenario::{Model, Verb};
+use consensus_simulation::simulation::LapseCause;
 
 pub const CLOCKS: &str = "The clocks of this run";
 pub const CLOCK_COLUMNS: [&str; 4] = ["Node", "Clock shows", "Ahead of true time", "Drift"];

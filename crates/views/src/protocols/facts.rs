@@ -6,10 +6,10 @@
 use crate::colour;
 use crate::english::{count, upper};
 use crate::state::deliveries::command_at;
-use consensus_engine::erased::cluster::Nodes;
-use consensus_engine::protocol::twins::Twins;
-use consensus_engine::protocol::{Command, Contents, Inspect, NodeId, NodeRole, Value};
-use consensus_engine::simulation::{InFlight, MilestoneKind, World};
+use consensus_protocols::erased::cluster::Nodes;
+use consensus_protocols::protocol::twins::Twins;
+use consensus_protocols::protocol::{Command, Contents, Inspect, NodeId, NodeRole, Value};
+use consensus_simulation::simulation::{InFlight, MilestoneKind, World};
 
 /// A log index, and the command at that index if it is known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -152,7 +152,7 @@ impl Speech {
 pub enum FieldKind {
     /// As the protocol prints it.
     Plain,
-    /// As "yes" or "no": whether the message is [positive](consensus_engine::protocol::Message::positive).
+    /// As "yes" or "no": whether the message is [positive](consensus_protocols::protocol::Message::positive).
     Answer,
     /// As the commands that the message carries.
     Commands,

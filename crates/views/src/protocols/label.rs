@@ -1,6 +1,6 @@
 //! Gives a protocol access to the fields of a message, so that it can build the short label that diagrams show for it.
 
-use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, NodeId};
+use consensus_protocols::protocol::{Command, Contents, FieldValue, Fields, NodeId};
 
 /// A message to be labelled: the argument of [`ProtocolView::label`](super::ProtocolView::label).
 pub struct Labelled<'a> {

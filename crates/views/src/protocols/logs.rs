@@ -11,7 +11,7 @@ use crate::colour::Names;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
 use crate::state::entry_status::EntryStatus;
-use consensus_engine::protocol::{LogEntry, NodeId};
+use consensus_protocols::protocol::{LogEntry, NodeId};
 use overview::Overview;
 use std::rc::Rc;
 
@@ -91,7 +91,7 @@ pub struct Holders {
     pub position: u64,
     pub have: usize,
     pub need: usize,
-    /// See [`Quorum::suffices`](consensus_engine::protocol::Quorum::suffices).
+    /// See [`Quorum::suffices`](consensus_protocols::protocol::Quorum::suffices).
     pub suffices: bool,
 }
 
@@ -138,9 +138,9 @@ mod tests {
     use super::*;
     use crate::setup;
     use crate::state::deliveries::command_at;
-    use consensus_engine::protocol::NodeSet;
-    use consensus_engine::scenario::{Model, Scenario, Step, Verb, library};
     use consensus_engine::session::Session;
+    use consensus_protocols::protocol::NodeSet;
+    use consensus_simulation::scenario::{Model, Scenario, Step, Verb, library};
 
     fn logs(session: &Session, capacity: u64) -> Logs {
         let perspective = Perspective::everything(session.world());

@@ -4,10 +4,10 @@
 //! explains a step ([`NarratedRule`]). `beats::template` lists the placeholders; `{0}` to `{9}` are the operands of a rule.
 //! A *broken variant* is a version of a protocol that deliberately omits a rule.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocol::pseudocode::{Rule, TypedRule, operand_count};
-use consensus_engine::simulation::World;
-use consensus_engine::trace::TraceMessage;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::pseudocode::{Rule, TypedRule, operand_count};
+use consensus_simulation::simulation::World;
+use consensus_simulation::trace::TraceMessage;
 
 /// The narration templates of one protocol. If `phrases` is empty, generic text is derived from each message's purpose.
 pub struct Narration {
@@ -255,7 +255,7 @@ pub struct NarratedRule {
 
 /// Pairs a rule with its template. In a constant, a template that uses an operand which the rule lacks fails to
 /// compile.
-pub const fn narrated<const N: usize>(rule: TypedRule<N>, used: RuleUsage, words: &'static str) -> NarratedRule {
+pub const fn told<const N: usize>(rule: TypedRule<N>, used: RuleUsage, words: &'static str) -> NarratedRule {
     assert!(operand_count(words) <= N, "the words name an operand that the rule lacks");
     NarratedRule { rule: rule.0, used, words }
 }

@@ -8,7 +8,7 @@ use super::narration::Narration;
 use super::picture::Picture;
 use crate::english::nodes;
 use crate::state::run;
-use consensus_engine::protocol::{Datum, MessageKind, NodeSet, Problem};
+use consensus_protocols::protocol::{Datum, MessageKind, NodeSet, Problem};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -3,9 +3,9 @@
 
 use crate::perspective::Perspective;
 use crate::state::run;
-use consensus_engine::protocol::{Datum, Effect, NodeId};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::protocol::{Datum, Effect, NodeId};
+use consensus_simulation::simulation::{EventKind, World};
 use std::collections::VecDeque;
 
 /// A snapshot of a node's variables after `event`. A variable is identified by its index in `ProtocolView::recorded`.

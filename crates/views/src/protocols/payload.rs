@@ -6,9 +6,9 @@ use crate::protocols::{self, label::Labelled, neutral};
 use crate::state::names::name_value;
 use crate::state::run;
 use crate::text::shortened;
-use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, MessageKind, NodeId, Problem, Purpose};
-use consensus_engine::simulation::World;
-use consensus_engine::trace::TraceMessage;
+use consensus_protocols::protocol::{Command, Contents, FieldValue, Fields, MessageKind, NodeId, Problem, Purpose};
+use consensus_simulation::simulation::World;
+use consensus_simulation::trace::TraceMessage;
 
 // A list of commands that exceeds either limit is replaced by a count.
 const MAX_LISTED_COMMANDS: usize = 4;

@@ -9,8 +9,8 @@ use crate::perspective::Perspective;
 use crate::state::cluster::{Cluster, Node, Side, Status};
 use crate::state::entry_status::ClusterLogs;
 use crate::state::sides::{Ability, SideNote};
-use consensus_engine::protocol::{NodeId, NodeSet, NodeSummary, Problem};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet, NodeSummary, Problem};
+use consensus_simulation::simulation::World;
 use indexmap::IndexSet;
 use std::rc::Rc;
 
@@ -110,8 +110,8 @@ mod tests {
     use super::*;
     use crate::perspective::Perspective;
     use crate::protocols::logs::EntryStyle;
-    use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::library;
 
     /// One audience commits first. The other audience's entry must not be shown as replaced, because it is committed
     /// too.

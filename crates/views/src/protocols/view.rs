@@ -10,10 +10,10 @@ use crate::claims::OrderClaim;
 use crate::claims::log::Election;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
-use consensus_engine::protocol::{Datum, NodeId};
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::World;
-use consensus_engine::trace::TraceMessage;
+use consensus_protocols::protocol::{Datum, NodeId};
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
+use consensus_simulation::trace::TraceMessage;
 
 /// How the page presents one protocol. `neutral::VIEW` has a default for every field.
 pub struct ProtocolView {

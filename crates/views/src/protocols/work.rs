@@ -6,8 +6,8 @@
 use super::style::EntryStyle;
 use crate::english;
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::simulation::World;
 
 /// A small label for one pending item, such as a queued command.
 #[derive(Clone, Debug, PartialEq)]

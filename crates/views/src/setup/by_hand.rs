@@ -1,9 +1,9 @@
-//! Builds and recognises the runs in which the visitor tells a story by hand. This module is internal to the playground.
+//! Builds and recognises the runs in which the visitor tells a story by hand.
 
 use super::restart::is_authored;
-use consensus_engine::scenario::preset::Preset;
-use consensus_engine::scenario::{Clients, Links, Network, Scenario, Scheduler, StateMachine, Stop, bounds};
-use consensus_engine::simulation::World;
+use consensus_simulation::scenario::preset::Preset;
+use consensus_simulation::scenario::{Clients, Links, Network, Scenario, Scheduler, StateMachine, Stop, bounds};
+use consensus_simulation::simulation::World;
 
 /// Returns whether the visitor has taken over: has suspended a run, or has started one [from empty logs](blank).
 pub fn is_played_by_hand(world: &World) -> bool {

@@ -4,12 +4,12 @@
 //! A Byzantine node (*liar*) equivocates by running two copies of the protocol, called twins or *faces*. Each honest
 //! node hears only one twin, and the nodes that hear a twin are its *audience*.
 
-use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE, is_byzantine_setting};
-use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo, SettingValue};
-use consensus_engine::scenario::condition::NodeState;
-use consensus_engine::scenario::{LEADER, Recording, Scenario, Step, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE, is_byzantine_setting};
+use consensus_protocols::protocol::{NodeId, NodeSet, ProtocolInfo, SettingValue};
+use consensus_simulation::scenario::condition::NodeState;
+use consensus_simulation::scenario::{LEADER, Recording, Scenario, Step, Verb};
+use consensus_simulation::simulation::World;
 use thiserror::Error;
 
 pub const TITLE: &str = "Choose who hears each copy";

@@ -10,9 +10,9 @@
 use super::networks::{LateMessages, faults, opens_at, provoke_disagreement, round_down_to_ms, set_late_messages};
 use super::prelude::{self, with_prelude, with_prelude_on_own_links};
 use super::{OPENING_US, Promise, Safety, paced_for_viewing};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{NodeId, Problem, TimingModel};
-use consensus_engine::scenario::{Model, Scenario, Scheduler, Step, Verb, default_model, default_scenario};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{NodeId, Problem, TimingModel};
+use consensus_simulation::scenario::{Model, Scenario, Scheduler, Step, Verb, default_model, default_scenario};
 
 /// How long before the first fault playback starts, µs.
 pub(super) const BEFORE_FAULT_US: u64 = 100_000;
@@ -177,9 +177,9 @@ fn with_faults(target: &Scenario, source: &Scenario) -> Option<Scenario> {
 mod tests {
     use super::*;
     use crate::setup::{MODELS, opening};
-    use consensus_engine::protocols::registry;
-    use consensus_engine::scenario::{LEADER, library};
     use consensus_engine::session::Session;
+    use consensus_protocols::protocols::registry;
+    use consensus_simulation::scenario::{LEADER, library};
 
     #[test]
     fn each_choice_keeps_the_other_two_and_their_order_does_not_matter() {

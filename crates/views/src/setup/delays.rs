@@ -1,10 +1,10 @@
 //! Samples message delays from a short simulation of each network model, for the plots in the network menu.
 
 use crate::setup::{self, LateMessages};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Model;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::MessageStatus;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Model;
+use consensus_simulation::simulation::MessageStatus;
 
 /// The duration of the simulation, µs.
 pub const RUN_US: u64 = 2_000_000;

@@ -1,10 +1,10 @@
 //! Groups the protocols into families, for the protocol menu and the overview map. The protocols of a family solve the
 //! same problem under the same assumptions.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::{FaultModel, Problem, ProtocolInfo, TimingModel};
-use consensus_engine::protocols::registry;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{FaultModel, Problem, ProtocolInfo, TimingModel};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::Name;
 
 /// A group of protocols.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -22,10 +22,10 @@ pub use families::Family;
 pub use networks::{LateMessages, MODELS, set_late_messages};
 pub use networks::{first_suspicion, insert_step, opens_at, steps_with_times};
 
-use consensus_engine::protocol::{Problem, Setting, SettingKind, SettingValue};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::preset::Preset;
-use consensus_engine::scenario::{Links, Model, Scenario, Verb, default_scenario};
+use consensus_protocols::protocol::{Problem, Setting, SettingKind, SettingValue};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::preset::Preset;
+use consensus_simulation::scenario::{Links, Model, Scenario, Verb, default_scenario};
 
 /// The pause of each client between two commands, µs. With three clients, a command comes every 150 ms or so, and is
 /// committed before the next one begins: at most four things move at once.

@@ -5,11 +5,11 @@
 
 use crate::network::promise::{Promise, Safety};
 use crate::network::steps::beyond_timeouts;
-use consensus_engine::protocol::{NodeId, Problem, TimingModel};
-use consensus_engine::scenario::{Lateness, Model, Recording, Scenario, Step, Verb, bounds};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EventKind;
-use consensus_engine::trace::{TraceEvent, Tracer};
+use consensus_protocols::protocol::{NodeId, Problem, TimingModel};
+use consensus_simulation::scenario::{Lateness, Model, Recording, Scenario, Step, Verb, bounds};
+use consensus_simulation::simulation::EventKind;
+use consensus_simulation::trace::{TraceEvent, Tracer};
 
 /// The network models, from the strongest timing guarantee to the weakest.
 pub const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous];

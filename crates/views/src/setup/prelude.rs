@@ -6,12 +6,12 @@
 use super::networks::{LateMessages, faults, insert_step, set_late_messages, steps_with_times};
 use crate::protocols::facts::state_of;
 use crate::state::origin::is_authored;
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::protocols::ben_or_log::BenOrLog;
-use consensus_engine::scenario::FixedDelay;
-use consensus_engine::scenario::{Links, Network, Recording, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_protocols::protocols::ben_or_log::BenOrLog;
+use consensus_simulation::scenario::FixedDelay;
+use consensus_simulation::scenario::{Links, Network, Recording, Scenario, Scheduler, Step, Verb};
+use consensus_simulation::simulation::World;
 
 const MS: u64 = 1000;
 /// The delay of a message that overtakes, that of most messages, and that of one that is overtaken, µs.
@@ -155,7 +155,7 @@ pub(super) fn is_in_prelude(scenario: &Scenario, at_us: u64, verb: &Verb) -> boo
 }
 
 /// Tells a prelude's proposals from a visitor's, who can send the same values. A
-/// [`FaultSchedule`](consensus_engine::replay::FaultSchedule) never puts a visitor's step at a whole
+/// [`FaultSchedule`](consensus_simulation::replay::FaultSchedule) never puts a visitor's step at a whole
 /// millisecond after the start.
 fn is_own_proposal(at_us: u64, value: &str) -> bool {
     at_us > 0 && at_us.is_multiple_of(MS) && VALUES.contains(&value)

@@ -3,12 +3,12 @@
 
 use super::networks::{LateMessages, opens_at, round_down_to_ms, steps_with_times};
 use super::{OPENING_US, byzantine, choices::BEFORE_FAULT_US, prelude};
-use consensus_engine::protocol::liars::ByzantineConfig;
-use consensus_engine::protocol::{Problem, SettingValue};
-use consensus_engine::replay::{FaultReplay, FaultSchedule, Omission, is_repair};
-use consensus_engine::scenario::{Action, Model, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::liars::ByzantineConfig;
+use consensus_protocols::protocol::{Problem, SettingValue};
+use consensus_simulation::replay::{FaultReplay, FaultSchedule, Omission, is_repair};
+use consensus_simulation::scenario::{Action, Model, Scenario, Scheduler, Step, Verb};
+use consensus_simulation::simulation::World;
 
 pub use crate::state::origin::is_authored;
 

@@ -1,6 +1,6 @@
 //! The user-facing text of the settings dialog, and the translation of validation errors into the dialog's terms.
 
-use consensus_engine::protocol::ProtocolInfo;
+use consensus_protocols::protocol::ProtocolInfo;
 
 pub const TITLE: &str = "Settings of the run";
 pub const NOTE: &str = "They apply to a new run.";

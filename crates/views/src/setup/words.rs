@@ -2,7 +2,7 @@
 //! over a synchronous network", in which the protocol, the size and the network each open a menu.
 
 use crate::network::{self, Outlook, Timing};
-use consensus_engine::scenario::{Model, Scenario};
+use consensus_simulation::scenario::{Model, Scenario};
 
 pub use crate::network::models::{article, model};
 

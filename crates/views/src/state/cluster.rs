@@ -5,10 +5,10 @@
 
 use crate::perspective::{LastSeen, Perspective};
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem};
-use consensus_engine::scenario::{Scenario, Verb};
-use consensus_engine::simulation::{EventKind, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet, Problem};
+use consensus_simulation::scenario::{Scenario, Verb};
+use consensus_simulation::simulation::{EventKind, World};
+use consensus_simulation::sorting::CompactSort;
 
 const MICROS_PER_MS: u64 = 1000;
 /// The role of a node that has won an election, but does not lead yet.
@@ -293,8 +293,8 @@ fn sides_and_cuts(world: &World, quorum: Option<usize>) -> (Vec<Side>, Vec<(Node
 mod tests {
     use super::*;
     use crate::setup;
-    use consensus_engine::scenario::Links;
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::Links;
 
     fn cluster_after(verbs: &[Verb]) -> Cluster {
         // On links that keep order, a cut in one direction stops the acknowledgements of the other one, too.

@@ -1,9 +1,9 @@
 //! Looks up what a node has stored or delivered at a log index (`position`). To *deliver* a command is to hand it to
 //! the node's state machine.
 
-use consensus_engine::protocol::{Command, NodeId};
-use consensus_engine::simulation::{Delivery, MilestoneKind, World};
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::simulation::{Delivery, MilestoneKind, World};
+use consensus_simulation::trace::TraceEvent;
 
 /// Returns whether `delivery`, which happened in `event`, is the first by any node at its log index.
 pub fn is_first(event: &TraceEvent, delivery: &Delivery) -> bool {

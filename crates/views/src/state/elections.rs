@@ -1,8 +1,8 @@
 //! Finds the nodes that have lost their leader, and the time left on their election timers.
 
-use consensus_engine::protocol::{NodeId, NodeRole, Problem, TimerPurpose};
-use consensus_engine::scenario::Model;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeRole, Problem, TimerPurpose};
+use consensus_simulation::scenario::Model;
+use consensus_simulation::simulation::World;
 
 /// Returns the followers that no leader can reach, each with the time from the displayed time `now` until its
 /// election timeout. Times are in µs.
@@ -32,7 +32,7 @@ pub fn timeouts(world: &World, now: u64, includes_role: fn(NodeRole) -> bool) ->
     timeouts
 }
 
-/// The election timer of a follower or a candidate. This type is internal to the playground.
+/// The election timer of a follower or a candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ElectionTimer {

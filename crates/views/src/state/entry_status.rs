@@ -7,8 +7,8 @@ use super::node_log::NodeLog;
 use super::origin::is_javascript;
 use super::run;
 use crate::perspective::Perspective;
-use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeSet, NodeSummary};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, LogEntry, NodeId, NodeSet, NodeSummary};
+use consensus_simulation::simulation::World;
 
 /// The status of one node's copy of an entry. The glossary maps these names to the terms of each paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

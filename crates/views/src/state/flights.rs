@@ -5,9 +5,9 @@
 //! twice, only the first copy is new, although the second may still bring a higher commit index.
 
 use crate::state::run;
-use consensus_engine::protocol::{Command, Contents, NodeId, NodeRole, Problem, Purpose};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{InFlight, World};
+use consensus_protocols::protocol::{Command, Contents, NodeId, NodeRole, Problem, Purpose};
+use consensus_simulation::simulation::{InFlight, World};
 
 /// The maximum simulated time for which [`next`] searches for an interesting message, in µs.
 const MAX_LOOKAHEAD_US: u64 = 1_000_000;
@@ -186,7 +186,7 @@ pub fn next(session: &mut Session) -> u64 {
 mod tests {
     use super::*;
     use crate::setup;
-    use consensus_engine::scenario::library;
+    use consensus_simulation::scenario::library;
 
     #[test]
     fn a_run_without_faults_has_quiet_intervals() {

@@ -3,8 +3,8 @@
 //! A command is named after its client and its sequence number. The engine writes "b5", and the page shows "B5".
 
 use crate::state::run;
-use consensus_engine::protocol::Value;
-use consensus_engine::simulation::{Op, World, letters};
+use consensus_protocols::protocol::Value;
+use consensus_simulation::simulation::{Op, World, letters};
 
 /// The characters that may surround a command name.
 const PUNCTUATION: &str = "“”\"()[]{}⟨⟩.,:;=";
@@ -53,9 +53,9 @@ fn is_user_value(text: &str, world: &World) -> bool {
 mod tests {
     use super::*;
     use crate::setup;
-    use consensus_engine::protocol::NodeId;
-    use consensus_engine::scenario::Verb;
     use consensus_engine::session::Session;
+    use consensus_protocols::protocol::NodeId;
+    use consensus_simulation::scenario::Verb;
 
     #[test]
     fn only_the_commands_of_clients_get_capital_letters() {

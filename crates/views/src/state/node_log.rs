@@ -6,8 +6,8 @@
 use super::deliveries::delivery;
 use super::origin::has_chosen_step;
 use super::run::is_log;
-use consensus_engine::protocol::{Command, LivenessCondition, LogEntry, NodeId, NodeSummary};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, LivenessCondition, LogEntry, NodeId, NodeSummary};
+use consensus_simulation::simulation::World;
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
 

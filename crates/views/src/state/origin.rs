@@ -1,13 +1,13 @@
 //! Classifies the protocol of a run. It is a correct built-in protocol, a *broken variant* (a built-in protocol that
 //! deliberately omits a rule), or a *script* (a protocol that the user has written in JavaScript).
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::erased::program::JAVASCRIPT;
-use consensus_engine::properties::Assumption;
-use consensus_engine::protocol::liars::ByzantineConfig;
-use consensus_engine::protocol::{Problem, ProtocolInfo};
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::World;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::erased::program::JAVASCRIPT;
+use consensus_protocols::protocol::liars::ByzantineConfig;
+use consensus_protocols::protocol::{Problem, ProtocolInfo};
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 
 /// The id of the variant that keeps all rules.
 pub const CORRECT: &str = "correct";

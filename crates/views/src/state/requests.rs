@@ -1,7 +1,7 @@
 //! Finds client requests in the history of a run. Events are identified by their index in the trace.
 
-use consensus_engine::scenario::{Action, Verb};
-use consensus_engine::simulation::{ClientOperation, Event, EventKind, World};
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::{ClientOperation, Event, EventKind, World};
 
 /// The bit of `Event::aux` that marks a client request (`EventKind::Ask`) as a retry.
 const RETRY_FLAG: u8 = 1;

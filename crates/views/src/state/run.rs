@@ -1,7 +1,7 @@
 //! Small, widely used queries on a [`World`], the state of a simulated run.
 
-use consensus_engine::protocol::{LivenessCondition, MessageKind, NodeId, NodeSet, Problem};
-use consensus_engine::simulation::{ClientOperation, Event, LeadershipInterval, MilestoneKind, World};
+use consensus_protocols::protocol::{LivenessCondition, MessageKind, NodeId, NodeSet, Problem};
+use consensus_simulation::simulation::{ClientOperation, Event, LeadershipInterval, MilestoneKind, World};
 
 /// The number of most recent leadership intervals that are searched for current leaders.
 const RECENT_LEADERSHIPS: usize = 25;

@@ -3,10 +3,10 @@
 //! There are two sources: the simulation's *ledger* of broken assumptions, and its *lapses*, the intervals in which a
 //! fault suspends the timing bounds.
 
-use consensus_engine::properties::{Assumption, Name};
-use consensus_engine::protocol::{LivenessCondition, ProtocolInfo, TimingModel};
-use consensus_engine::scenario::Model;
-use consensus_engine::simulation::{Lapse, LapseCause, World};
+use consensus_protocols::protocol::{LivenessCondition, ProtocolInfo, TimingModel};
+use consensus_simulation::properties::{Assumption, Name};
+use consensus_simulation::scenario::Model;
+use consensus_simulation::simulation::{Lapse, LapseCause, World};
 
 /// Returns the first broken assumption that any safety property of the protocol depends on.
 pub fn outside_model(world: &World) -> Option<Assumption> {

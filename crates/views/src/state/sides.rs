@@ -4,7 +4,7 @@
 
 use super::cluster::{Cluster, Node, Side, Status};
 use crate::english::{number, upper};
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_protocols::protocol::{NodeId, Problem};
 
 /// What the nodes of a side can do by themselves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

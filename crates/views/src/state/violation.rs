@@ -4,10 +4,10 @@ use crate::colour;
 use crate::state::deliveries::delivery;
 use crate::state::names::name_commands;
 use crate::state::run;
-use consensus_engine::properties::{Assumption, Name, Property, Status};
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::simulation::{Delivery, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::properties::{Assumption, Name, Property, Status};
+use consensus_simulation::simulation::{Delivery, World};
+use consensus_simulation::sorting::CompactSort;
 
 pub use super::safety::outside_model;
 
@@ -131,8 +131,8 @@ fn conflict_at(world: &World, node: NodeId, index: u64) -> Option<[(NodeId, Deli
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::library;
 
     #[test]
     fn the_two_nodes_that_disagree_are_named() {

@@ -2,8 +2,8 @@
 
 use crate::state::node_log::NodeLog;
 use crate::state::run;
-use consensus_engine::protocol::{Command, NodeSet};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, NodeSet};
+use consensus_simulation::simulation::World;
 use indexmap::IndexSet;
 
 /// Returns whether the state machine of some node has applied a command, even if that node has restarted since.

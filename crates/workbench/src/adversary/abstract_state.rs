@@ -4,8 +4,8 @@
 use super::run::Run;
 use crate::cluster::Nodes;
 use crate::view::View;
-use consensus_engine::properties::Reply;
-use consensus_engine::protocol::{Command, NodeId};
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::properties::Reply;
 use std::cmp::Ordering;
 
 /// A log with more committed entries than these may need several batches.

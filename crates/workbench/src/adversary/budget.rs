@@ -9,15 +9,15 @@ use crate::description::Description;
 use crate::error::PlanError;
 use crate::program::Loaded;
 use crate::walks::cluster_sizes;
-use consensus_engine::english;
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::{LivenessCondition, MAX_NODES, NodeId, Problem};
-use consensus_engine::scenario::fields::{Object, list, pick};
-use consensus_engine::scenario::json::{Path, unsigned};
-use consensus_engine::scenario::{
+use consensus_protocols::protocol::{LivenessCondition, MAX_NODES, NodeId, Problem};
+use consensus_simulation::english;
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario::fields::{Object, list, pick};
+use consensus_simulation::scenario::json::{Path, unsigned};
+use consensus_simulation::scenario::{
     Clients, Condition, Links, Model, Scenario, Scheduler, StateMachine, Step, Stop, Verb, bounds,
 };
-use consensus_engine::simulation::Random;
+use consensus_simulation::simulation::Random;
 use serde_json::Value;
 
 const FIELDS: &[&str] = &[

@@ -6,9 +6,9 @@
 use super::abstract_state::AbstractState;
 use super::handler_summary::Impact;
 use super::run::Run;
-use consensus_engine::erased::table::Index;
-use consensus_engine::fingerprint;
-use consensus_engine::simulation::Random;
+use consensus_protocols::erased::table::Index;
+use consensus_protocols::fingerprint;
+use consensus_simulation::simulation::Random;
 
 const MAX_SNAPSHOTS: usize = 1_000;
 /// A run branches from the best of this many randomly chosen snapshots.

@@ -1,6 +1,6 @@
 //! Helpers for the adversary's random choices: probabilities, a random element, and sets of message kinds.
 
-use consensus_engine::simulation::Random;
+use consensus_simulation::simulation::Random;
 
 /// A probability in sixteenths.
 #[derive(Clone, Copy, Default)]

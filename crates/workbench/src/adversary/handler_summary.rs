@@ -4,9 +4,9 @@
 use crate::cluster::{LastCall, Nodes};
 use crate::data::State;
 use crate::reply::{Action, Outcome};
-use consensus_engine::fingerprint::Digest;
-use consensus_engine::protocol::{Command, Effect, Fact, NodeId, NodeSet};
-use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_protocols::fingerprint::Digest;
+use consensus_protocols::protocol::{Command, Effect, Fact, NodeId, NodeSet};
+use consensus_simulation::simulation::{Event, EventKind, World};
 use std::hash::{Hash, Hasher};
 
 /// How much a handler has changed.

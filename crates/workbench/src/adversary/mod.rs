@@ -30,10 +30,10 @@ pub use budget::{FaultBudget, OtherTests};
 
 use crate::attempt::is_unsafe;
 use crate::call;
-use consensus_engine::erased::table::Index;
-use consensus_engine::protocol::{Problem, SettingsError};
-use consensus_engine::scenario::{Model, Scenario};
-use consensus_engine::simulation::Random;
+use consensus_protocols::erased::table::Index;
+use consensus_protocols::protocol::{Problem, SettingsError};
+use consensus_simulation::scenario::{Model, Scenario};
+use consensus_simulation::simulation::Random;
 use coverage::Coverage;
 use run::Run;
 use timed::{DEADLINE_FACTOR, FaultPhase, RecoveryPhase};

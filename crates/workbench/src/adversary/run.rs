@@ -11,11 +11,11 @@ use super::handler_summary::HandlerSummary;
 use super::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::limits;
-use consensus_engine::protocol::{Command, NodeId, SettingsError};
-use consensus_engine::scenario::{Action, Recording, Scenario, StateMachine, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EndReason, InFlight, Random, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{Command, NodeId, SettingsError};
+use consensus_simulation::scenario::{Action, Recording, Scenario, StateMachine, Step, Stop, Verb, bounds};
+use consensus_simulation::simulation::{EndReason, InFlight, Random, World};
+use consensus_simulation::sorting::CompactSort;
 use std::collections::VecDeque;
 
 /// A millisecond in µs.

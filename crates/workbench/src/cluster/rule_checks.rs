@@ -6,9 +6,9 @@ use crate::command;
 use crate::data::State;
 use crate::reply::{Action, Outcome};
 use crate::rules::AnyRule;
-use consensus_engine::checker::cluster::history_events::HistoryEvent;
-use consensus_engine::checker::{States, Step};
-use consensus_engine::protocol::{Effect, Fact, LogEntry, NodeId, NodeSummary};
+use consensus_checker::checker::cluster::history_events::HistoryEvent;
+use consensus_checker::checker::{States, Step};
+use consensus_protocols::protocol::{Effect, Fact, LogEntry, NodeId, NodeSummary};
 use std::sync::Arc;
 
 impl Nodes {

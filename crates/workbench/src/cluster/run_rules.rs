@@ -8,9 +8,9 @@ use crate::command;
 use crate::data::State;
 use crate::reply::{Action, Outcome};
 use crate::rules::RunRule;
-use consensus_engine::checker::States;
-use consensus_engine::properties::sentence::names;
-use consensus_engine::protocol::{Command, Effect, Fact, NodeId, NodeSet, majority};
+use consensus_checker::checker::States;
+use consensus_protocols::protocol::{Command, Effect, Fact, NodeId, NodeSet, majority};
+use consensus_simulation::properties::sentence::names;
 use std::sync::Arc;
 
 /// The primary of [`RunRule::BackupsKeepDeliveries`].

@@ -2,7 +2,7 @@
 
 use super::results::{Results, SearchEvent, SearchKind, WALKS};
 use crate::browser::platform::checker::{Checker, Job, Question};
-use consensus_engine::scenario::Scenario;
+use consensus_simulation::scenario::Scenario;
 use serde_json::json;
 use std::cell::RefCell;
 use std::rc::Rc;

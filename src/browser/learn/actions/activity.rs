@@ -26,11 +26,11 @@ use crate::browser::play::run::Run;
 use crate::route::{Destination, Route};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::grade::grade;
-use consensus_engine::scenario::Condition;
 use consensus_engine::session::Session;
 use consensus_player::player::Player;
 use consensus_presentation::learning::course::Attempt;
 use consensus_presentation::learning::help::{Helped, Offer};
+use consensus_simulation::scenario::Condition;
 use std::rc::Rc;
 use yew::prelude::*;
 

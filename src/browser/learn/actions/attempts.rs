@@ -24,12 +24,12 @@ use consensus_engine::learning::claim::ClaimVerdict;
 use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::{belongs, grade};
 use consensus_engine::learning::{Challenge, rescue};
-use consensus_engine::scenario::{Scheduler, link};
 use consensus_presentation::homework::Student;
 use consensus_presentation::homework::student_of;
 use consensus_presentation::homework::words::CHANGED;
 use consensus_presentation::learning;
 use consensus_presentation::learning::course::Attempt;
+use consensus_simulation::scenario::{Scheduler, link};
 use serde_json::json;
 use std::rc::Rc;
 

@@ -20,15 +20,15 @@ use crate::browser::play::state::PlayState;
 use crate::route::{Destination, Page};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::{Answer, Exercise};
-use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
 use consensus_player::player::Planning;
 use consensus_player::player::Player;
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::learning::right_answer::RightAnswer;
 use consensus_presentation::record::Record;
 use consensus_presentation::record::progress::{end, finish_if_complete, has_passed, next_page, pass};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::World;
 use serde_json::json;
 use std::rc::Rc;
 

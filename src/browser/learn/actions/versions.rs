@@ -6,7 +6,7 @@ use crate::browser::platform::storage;
 use consensus_engine::learning::Stamp;
 use consensus_engine::learning::class::claims;
 use consensus_engine::learning::{Challenge, grade};
-use consensus_engine::scenario::link;
+use consensus_simulation::scenario::link;
 
 fn storage_key(challenge: &Challenge) -> String {
     format!("solved versions:{}", challenge.id)

@@ -1,6 +1,6 @@
 //! Renders the space–time diagram of broadcasts and deliveries that the user typed.
 
-use consensus_figures::figure::printing::inline_svg;
+use consensus_figures::figure::inline_svg;
 use consensus_position::{Answer, Cell, Diagram};
 use consensus_presentation::position::{diagram, words};
 use consensus_views::geometry::px;

@@ -1,12 +1,12 @@
 //! The errors of loading a course and its files.
 
 use crate::browser::platform::files::JavaScriptError;
-use consensus_engine::input::FileError;
 use consensus_engine::learning::DocumentError;
-use consensus_engine::scenario::JsonError;
 use consensus_presentation::collection::LookupError;
 use consensus_presentation::homework::{self, SourceError};
 use consensus_presentation::{deck, outline};
+use consensus_simulation::input::FileError;
+use consensus_simulation::scenario::JsonError;
 
 /// The reason why a course, a slide deck or a file of the site could not be loaded.
 #[derive(Clone, Debug, thiserror::Error)]

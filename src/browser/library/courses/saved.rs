@@ -4,11 +4,11 @@
 use super::store;
 use crate::browser::library::drafts::Key;
 use crate::browser::platform::{address, storage};
-use consensus_engine::fingerprint;
 use consensus_engine::learning::Document;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::scenario::link;
 use consensus_presentation::homework::{Sheet, Student};
+use consensus_protocols::fingerprint;
+use consensus_simulation::scenario::link;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;

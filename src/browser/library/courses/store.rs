@@ -3,7 +3,7 @@
 
 use super::stored_course;
 use crate::browser::platform::{address, storage};
-use consensus_engine::scenario::json;
+use consensus_simulation::scenario::json;
 use gloo::utils::window;
 use std::cell::RefCell;
 

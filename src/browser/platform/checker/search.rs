@@ -1,21 +1,21 @@
 //! Adapts each of the model checker's searches to the [`Search`] trait, so that it can run a little at a time.
 
 use super::{Finding, Job, Question, Rounds, SearchProgress, Valence};
-use consensus_engine::checker::answer::answer;
-use consensus_engine::checker::cluster::{self, ClusterModel, ModelError, Origin};
-use consensus_engine::checker::decision_rounds::DecisionRounds;
-use consensus_engine::checker::lookahead::{self, LookaheadError};
-use consensus_engine::checker::request::{self, CheckRequest, RequestError};
-use consensus_engine::checker::valence::{self, ReachableDecisions};
-use consensus_engine::checker::walks::Walks;
-use consensus_engine::checker::{self};
-use consensus_engine::input::InputError;
+use consensus_checker::checker;
+use consensus_checker::checker::answer::answer;
+use consensus_checker::checker::cluster::{self, ClusterModel, ModelError, Origin};
+use consensus_checker::checker::decision_rounds::DecisionRounds;
+use consensus_checker::checker::lookahead::{self, LookaheadError};
+use consensus_checker::checker::request::{self, CheckRequest, RequestError};
+use consensus_checker::checker::valence::{self, ReachableDecisions};
+use consensus_checker::checker::walks::Walks;
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
-use consensus_engine::properties::linearizable::{History, Judge};
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::{Recording, RecordingError, Scenario, ScenarioError, Scheduler, link};
 use consensus_engine::session::Session;
 use consensus_player::clients::history_file::{self, HistoryFileError, JudgedHistory};
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::input::InputError;
+use consensus_simulation::properties::linearizable::{History, Judge};
+use consensus_simulation::scenario::{Recording, RecordingError, Scenario, ScenarioError, Scheduler, link};
 use std::rc::Rc;
 
 /// A search that can be run incrementally.

@@ -7,8 +7,8 @@ use super::screens::{resume_playback, show_run};
 use crate::browser::navigation::actions::{close_overlay, show_error};
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
-use consensus_engine::protocol::NodeSet;
-use consensus_engine::scenario::Recording;
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::scenario::Recording;
 use consensus_views::setup::byzantine::{self, NoLeaderError};
 
 /// Makes the leader Byzantine from the current event on, and plays.

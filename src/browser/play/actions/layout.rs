@@ -9,11 +9,11 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::PlayState;
 use crate::route::{Dialog, Layout, Pane};
-use consensus_engine::protocol::NodeId;
 use consensus_figures::figure;
 use consensus_narration::details::Details;
 use consensus_player::compare::Kind;
-use consensus_presentation::workbench;
+use consensus_protocols::protocol::NodeId;
+use consensus_views::state::origin::is_javascript;
 use std::mem::discriminant;
 
 /// Applies a layout from a URL, ignoring the parts that are invalid for the current run.
@@ -53,7 +53,7 @@ pub fn apply_layout(cx: &AppContext, requested: Layout) {
             Details::Node(node) => node_exists(node),
             Details::Message(id) => (*id as usize) < message_count,
             Details::Algorithm(node) => {
-                node.iter().all(node_exists) && !workbench::is_javascript(cx.get::<PlayState>().scenario.protocol)
+                node.iter().all(node_exists) && !is_javascript(cx.get::<PlayState>().scenario.protocol)
             }
             _ => true,
         });

@@ -9,9 +9,9 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::{DeferredAction, PlayState};
-use consensus_engine::scenario::{Scenario, Scheduler, json, link, program};
 use consensus_player::player::Planning;
 use consensus_player::player::Player;
+use consensus_simulation::scenario::{Scenario, Scheduler, json, link, program};
 use std::rc::Rc;
 use std::time::Duration;
 

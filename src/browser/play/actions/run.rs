@@ -14,15 +14,15 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::run::RunHandlers;
 use crate::route::{Destination, Filter, Page};
 use consensus_engine::learning::Challenge;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{self, Scenario, Scheduler, Verb, library};
 use consensus_narration::command;
 use consensus_narration::details::arrival;
 use consensus_narration::headline::{self, Try};
 use consensus_player::controls::menu::SLOW_US;
 use consensus_player::player::changes::{Outcome, act_together, restart_with};
 use consensus_player::player::{Player, take_over};
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{self, Scenario, Scheduler, Verb, library};
 use consensus_views::network::cuts;
 use consensus_views::{labels, setup};
 

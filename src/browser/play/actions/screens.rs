@@ -14,10 +14,10 @@ use crate::browser::platform::{address, dom};
 use crate::browser::play::playback::{self, Playback};
 use crate::browser::play::state::{PlayState, SuspendedRun};
 use crate::route::{Layout, Route};
-use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{RecordingError, Scenario, Scheduler, json, link, program};
 use consensus_player::player::{Player, StartError, changes};
-use consensus_presentation::workbench;
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::{RecordingError, Scenario, Scheduler, json, link, program};
+use consensus_views::state::origin::is_javascript;
 use std::rc::Rc;
 
 /// Starts a run in the playground.
@@ -103,7 +103,7 @@ pub fn show_run(cx: &AppContext) {
 pub fn show_run_on(cx: &AppContext, screen: Screen) {
     let scenario = Rc::new(Playback::of(cx).scenario());
     // An iframe shows the run of a JavaScript protocol without the editor.
-    let needs_workbench = workbench::is_javascript(scenario.protocol) && !address::embedded();
+    let needs_workbench = is_javascript(scenario.protocol) && !address::embedded();
 
     // The side panel and the perspective may refer to a node that the new run does not have.
     Playback::of(cx).set_options(|options| {

@@ -5,9 +5,9 @@
 
 use super::{Paint, Scene, Shared, Surface, icons, network};
 use crate::browser::platform::dom;
-use consensus_engine::protocol::NodeId;
 use consensus_player::controls::menu::Target;
 use consensus_player::player::pace::SLOW;
+use consensus_protocols::protocol::NodeId;
 use consensus_stage::inboxes::Inboxes;
 use consensus_stage::layout::{ClientPath, End, Flow, LINE, Way, WayKind};
 use consensus_stage::traffic::Traffic;

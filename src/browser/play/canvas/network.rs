@@ -9,7 +9,7 @@
 //! | held | a line with a double bar |
 
 use super::{Palette, Surface, icons};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_stage::layout::{Flow, Lane, Timer};
 use consensus_stage::links::Delay;
 use consensus_views::geometry::Point;

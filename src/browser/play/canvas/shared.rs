@@ -1,7 +1,7 @@
 //! The state that the stage component shares with its painter: the layout, the last frame and the pointer.
 
-use consensus_engine::protocol::NodeSet;
 use consensus_player::controls::menu::Target;
+use consensus_protocols::protocol::NodeSet;
 use consensus_stage::layout::{Flow, Gutter};
 use consensus_views::geometry::Point;
 use std::cell::RefCell;

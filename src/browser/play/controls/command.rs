@@ -9,9 +9,9 @@ use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::field::{Content, TextField};
 use crate::route::Pane;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::sorting::CompactSort;
 use consensus_narration::command::{CommandView, input, words};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::sorting::CompactSort;
 use std::cmp::Reverse;
 use yew::prelude::*;
 

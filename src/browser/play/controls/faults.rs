@@ -12,13 +12,13 @@ use crate::browser::play::actions::screens::resume_playback;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::dialog::Dialog;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Verb;
 use consensus_narration::command::input::target_among;
 use consensus_narration::details::Details;
 use consensus_player::controls::{timing_faults, words as labels};
 use consensus_player::network_panel::Turn;
 use consensus_player::player::{dials, end_drag};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Verb;
 use consensus_views::interventions;
 use yew::prelude::*;
 

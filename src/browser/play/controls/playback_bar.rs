@@ -72,7 +72,7 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
                 <nav class="closer" aria-label={words::CLOSER}>
                     { changes::undo_without_run_line(cx, run, "link") }
                     // A protocol written in JavaScript has no pseudocode; the editor shows its source.
-                    if !consensus_presentation::workbench::is_javascript(run.scenario.protocol) {
+                    if !consensus_views::state::origin::is_javascript(run.scenario.protocol) {
                         if run.options.has_run_line && state.layout.perspective.is_none() {
                             if state.layout.pane == Pane::Stage {
                                 { take_over::switch(cx, run, "take-over") }

@@ -9,12 +9,12 @@ use crate::browser::navigation::state::Overlay;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::play::run::use_run;
 use crate::browser::widgets::glossary::Explained;
-use consensus_engine::scenario::Scenario;
 use consensus_player::player::changes::unrepeated_faults;
-use consensus_presentation::workbench::is_javascript;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::network::subjects::{is_about_clocks, is_about_delays};
 use consensus_views::network::{NetworkStatus, Outlook, Timing, words as network_words};
 use consensus_views::setup::words;
+use consensus_views::state::origin::is_javascript;
 use panels::{Panel, model_panel, protocol_panel, size_panel};
 use yew::prelude::*;
 

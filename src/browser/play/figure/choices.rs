@@ -2,11 +2,11 @@
 
 use crate::browser::platform::files::JavaScriptError;
 use crate::browser::platform::{download, png};
-use consensus_engine::protocol::{MessageKind, NodeId};
 use consensus_engine::session::Session;
-use consensus_figures::figure::printing::has_storyboard;
+use consensus_figures::figure::has_storyboard;
 use consensus_figures::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, words};
 use consensus_player::player::Player;
+use consensus_protocols::protocol::{MessageKind, NodeId};
 use yew::NodeRef;
 
 // Indices into the axis menu, `axis::OF_FIGURES`.

@@ -15,9 +15,6 @@ use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::use_run;
 use crate::browser::play::state::PlayState;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{NodeId, Variant};
-use consensus_engine::scenario::library;
 use consensus_narration::algorithm::with_identifiers;
 use consensus_narration::algorithm::{
     Access, Algorithm as Model, Block, Change, Line, Reason, Row, Section, Step, preamble, words,
@@ -25,6 +22,9 @@ use consensus_narration::algorithm::{
 use consensus_narration::details::Details;
 use consensus_player::player::{LineFound, Player};
 use consensus_player::timeline;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{NodeId, Variant};
+use consensus_simulation::scenario::library;
 use web_sys::Element;
 use yew::prelude::*;
 

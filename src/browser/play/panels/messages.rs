@@ -5,11 +5,11 @@ use crate::browser::play::actions::run::intervene_together;
 use crate::browser::play::lookahead::{LatestReport, effect_of_delivery, other_steps};
 use crate::browser::play::run::Run;
 use crate::browser::widgets::symbols::colour_class;
-use consensus_engine::scenario::Action;
 use consensus_narration::details::arrival::Obstacle;
 use consensus_narration::details::messages::{Field, MessageLine, Messages};
 use consensus_narration::details::{message_words, words};
 use consensus_player::controls::menu::{Choice, message_choices};
+use consensus_simulation::scenario::Action;
 use yew::prelude::*;
 
 /// Renders the list of messages or, if `is_single`, the details of the one message that the user selected.

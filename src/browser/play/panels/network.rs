@@ -12,13 +12,13 @@ use crate::browser::play::controls::playback_bar::play_button;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
-use consensus_engine::protocol::growing_timeouts;
-use consensus_engine::scenario::{Action, Verb};
 use consensus_narration::headline::Try;
 use consensus_player::network_panel::chart::TimingChart;
 use consensus_player::network_panel::{Dial, Failover, Turn, Unavailable, chart_words, words};
 use consensus_player::player::changes;
 use consensus_player::player::{self, dials};
+use consensus_protocols::protocol::growing_timeouts;
+use consensus_simulation::scenario::{Action, Verb};
 use consensus_views::interventions;
 use yew::prelude::*;
 

@@ -8,6 +8,7 @@ use consensus_narration::details::words;
 use consensus_presentation::workbench;
 use consensus_views::english;
 use consensus_views::network::{self, Timing};
+use consensus_views::state::origin::is_javascript;
 use yew::prelude::*;
 
 /// Renders the properties, followed by the broken assumptions.
@@ -63,7 +64,7 @@ pub fn list(run: &Run, playback: &Playback, properties: &PropertiesView) -> Html
         }
     };
     let timing = Timing::of(run.world(), run.shown());
-    let (note, none_broken) = if workbench::is_javascript(run.session().scenario().protocol) {
+    let (note, none_broken) = if is_javascript(run.session().scenario().protocol) {
         (workbench::words::PROPERTIES_NOTE, workbench::words::NONE_BROKEN)
     } else {
         (words::PROPERTIES_NOTE, words::NONE_BROKEN)

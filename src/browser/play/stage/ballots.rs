@@ -6,7 +6,7 @@
 //! it has promised a higher one. The table shows promises only in its `detailed` layout, for a few ballots.
 
 use crate::browser::widgets::symbols::{Mark, mark, quorum_dots, value};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_stage::layout::Sizes;
 use consensus_views::english;
 use consensus_views::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};

@@ -1,8 +1,8 @@
 //! Renders the contents of each node's state machine, and the clients.
 
 use super::positioning::Placed;
-use consensus_engine::protocol::NodeId;
 use consensus_narration::command::{CommandView, words};
+use consensus_protocols::protocol::NodeId;
 use consensus_stage::layout::{Board, ClientBox, StateBox};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 //! *hidden* value: the one that was relayed through the most nodes instead of arriving straight from its proposer.
 
 use crate::browser::widgets::symbols::{decision, value};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::protocols::floodset::known_values::{Knowledge, Round, Step};
 use consensus_views::protocols::floodset::words;
 use consensus_views::protocols::words::DECIDES;

@@ -6,7 +6,7 @@ use super::positioning::Placed;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::show_everything;
-use consensus_engine::scenario::Scenario;
+use consensus_simulation::scenario::Scenario;
 use consensus_stage::layout::{Entry, Legend, Sample};
 use consensus_stage::signs::Sign;
 use consensus_stage::words;

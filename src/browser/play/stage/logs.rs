@@ -7,7 +7,7 @@ use super::stripes::Stripes;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::play::run::RunHandlers;
 use crate::browser::widgets::symbols::colour_class;
-use consensus_engine::protocol::{NodeId, Problem};
+use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_stage::detail::Detail;
 use consensus_stage::entry_key::TileStyle;
 use consensus_stage::layout::{Part, Span};

@@ -3,7 +3,7 @@
 
 use super::positioning::Placed;
 use crate::browser::widgets::symbols::quorum_dots;
-use consensus_engine::protocol::Problem;
+use consensus_protocols::protocol::Problem;
 use consensus_stage::layout::{Board, Note, NoteKind};
 use consensus_stage::words;
 use consensus_views::english;

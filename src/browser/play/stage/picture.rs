@@ -2,7 +2,7 @@
 //! beside every node, and notes below. Logs and deliveries are rendered by the rows themselves.
 
 use super::{ballots, known_values, votes};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::protocols::picture::Picture;
 use yew::prelude::*;
 

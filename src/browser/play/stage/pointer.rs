@@ -10,7 +10,7 @@ use crate::browser::play::canvas::{Press, Shared};
 use crate::browser::play::description::describe_clicked;
 use crate::browser::play::playback::Playback;
 use crate::browser::widgets::glossary::closest;
-use consensus_engine::scenario::Verb;
+use consensus_simulation::scenario::Verb;
 use consensus_views::geometry::{Point, Rect};
 use std::rc::Rc;
 use web_sys::Element;

@@ -2,7 +2,7 @@
 //! forbids `style` attributes in markup, so the styles are set through the DOM API.
 
 use crate::browser::platform::dom;
-use consensus_engine::protocol::NodeSet;
+use consensus_protocols::protocol::NodeSet;
 use consensus_stage::layout::{Board, Room};
 use consensus_views::geometry::{Point, Rect};
 use gloo::timers::callback::Timeout;

@@ -5,7 +5,7 @@ use super::inbox::{Inbox, Tray};
 use super::logs::{List, Table};
 use super::row::{Row, TwinRow};
 use crate::browser::navigation::state::Tool;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_stage::evidence::Evidence;
 use consensus_stage::inboxes::Inboxes;
 use consensus_stage::layout::{self, Board};

@@ -2,7 +2,7 @@
 //!
 //! A stripe has the colour of its client. A dark notch, at another height for each client, is the second cue.
 
-use consensus_engine::protocol::Problem;
+use consensus_protocols::protocol::Problem;
 use consensus_stage::descriptions;
 use consensus_views::colour::COLOURS;
 use consensus_views::geometry::px;

@@ -2,7 +2,7 @@
 //! node's vote and how the node chose its next one.
 
 use crate::browser::widgets::symbols::{decision, value};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::protocols::ben_or::votes::{Reason, Vote, Votes};
 use consensus_views::protocols::ben_or::words;
 use consensus_views::protocols::words::DECIDES;

@@ -28,11 +28,9 @@ use crate::browser::play::actions::screens::{open_run_file, visit_screen, visit_
 use crate::browser::teach::single_file;
 use crate::browser::workbench::task::Task;
 use crate::route::{Destination, Page};
-use consensus_engine::input;
 use consensus_engine::learning::Document;
 use consensus_engine::learning::class::Table;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::scenario::{bounds, json};
 use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::authoring::{Fields, Header};
 use consensus_presentation::collection::Part;
@@ -40,6 +38,8 @@ use consensus_presentation::homework::{Assignment, Source};
 use consensus_presentation::marks::Class;
 use consensus_presentation::outline::{self, Outline};
 use consensus_presentation::record::{self, Record};
+use consensus_simulation::input;
+use consensus_simulation::scenario::{bounds, json};
 use std::rc::Rc;
 
 const HTML_SIGNATURE: &[u8] = b"<!doctype html";

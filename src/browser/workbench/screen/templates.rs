@@ -11,7 +11,7 @@ use crate::browser::workbench::actions::replace_draft;
 use crate::browser::workbench::model::{Trust, Workbench};
 use crate::browser::workbench::state::set_editor_note;
 use crate::browser::workbench::words;
-use consensus_engine::scenario::bounds;
+use consensus_simulation::scenario::bounds;
 use consensus_workbench::submission;
 use std::fmt::Display;
 use yew::prelude::*;

@@ -5,9 +5,9 @@
 
 use crate::conformance::paxos_widened::{Instance, Step};
 use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, require_equal};
-use consensus_engine::Scenario;
-use consensus_engine::protocols::paxos::owners::Owners as BallotOwners;
 use consensus_protocols::protocols::ballot::Ballot;
+use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
+use consensus_simulation::scenario::Scenario;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use test_support::paxos_tla::{Action, Message, Variables, Vote};

@@ -1,10 +1,13 @@
 //! Random runs within the scope of the specifications, with crashes aimed at handlers that wait for the disk.
 
-use consensus_engine::trace::Tracer;
-use consensus_engine::{Recording, Scenario, Session, Verb, registry, swarm};
+use consensus_checker::swarm;
+use consensus_engine::session::Session;
 use consensus_protocols::protocol::Effect;
+use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Disk, Step};
+use consensus_simulation::scenario::{Recording, Scenario, Verb};
 use consensus_simulation::simulation::{Random, World};
+use consensus_simulation::trace::Tracer;
 
 /// The maximum number of events in a run.
 const MAX_EVENTS: u64 = 4_000;

@@ -6,10 +6,11 @@ use crate::conformance::paxos::PaxosMapping;
 use crate::conformance::raft::RaftMapping;
 use crate::conformance::random::{self, is_within_scope};
 use crate::conformance::trace::{self, Checked, Mapping, Tally, items};
-use consensus_engine::trace::JsonLines;
-use consensus_engine::{Scenario, registry};
 use consensus_position::{Effort, Position, answer};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Scenario;
 use consensus_simulation::scenario::library;
+use consensus_simulation::trace::JsonLines;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 

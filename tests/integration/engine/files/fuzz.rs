@@ -6,10 +6,10 @@
 use super::{RUN, case, challenge, links, utf_16};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
-use consensus_engine::input;
 use consensus_engine::learning::Document;
 use consensus_engine::learning::class::{self, Table};
-use consensus_engine::scenario::{json, link};
+use consensus_simulation::input;
+use consensus_simulation::scenario::{json, link};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use test_support::effort::TestEffort;
 use test_support::random_scenarios::Random;

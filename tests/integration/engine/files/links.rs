@@ -2,8 +2,8 @@
 //! platform has quoted, escaped, redirected or split across lines.
 
 use super::{ADDRESS, RUN, case, utf_16, wrap};
-use consensus_engine::scenario::{Recording, link};
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Recording, link};
 
 #[test]
 fn v1_links_still_open_the_same_runs() {

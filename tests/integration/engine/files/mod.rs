@@ -10,7 +10,7 @@ mod tables;
 mod text;
 
 use consensus_engine::learning::Challenge;
-use consensus_engine::scenario::link;
+use consensus_simulation::scenario::link;
 use std::path::Path;
 use std::sync::LazyLock;
 

@@ -5,7 +5,7 @@ use super::{challenge, challenges};
 use consensus_engine::learning::challenge::{Challenge, Solution};
 use consensus_engine::learning::grade::grade_claim;
 use consensus_engine::learning::{Grade, grade};
-use consensus_engine::scenario::Recording;
+use consensus_simulation::scenario::Recording;
 
 fn reasons_text(grade: &Grade) -> String {
     grade.reasons.iter().map(|reason| reason.sentence.as_str()).collect::<Vec<_>>().join(" ")

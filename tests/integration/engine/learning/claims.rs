@@ -6,8 +6,8 @@ use consensus_engine::evaluation::actual;
 use consensus_engine::learning::challenge::{Challenge, Solution};
 use consensus_engine::learning::claim::Claim;
 use consensus_engine::learning::grade::{grade, grade_claim};
-use consensus_engine::scenario::{Condition, Recording, Scenario};
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Condition, Recording, Scenario};
 
 /// Returns a Paxos challenge that allows timeouts, but whose search bounds exclude them.
 fn without_timeouts(variant: &'static str, states: u32) -> Challenge {

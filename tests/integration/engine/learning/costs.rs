@@ -1,8 +1,8 @@
 //! Checks the message counts stated in the lesson that compares five total order broadcast protocols.
 
 use super::lessons::lessons;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::Scenario;
 use serde_json::json;
 
 /// Until this time, in µs, the lesson's runs have no faults and only one command.
@@ -17,7 +17,7 @@ fn cost(scenario: &Scenario, nodes: u8) -> u64 {
         let mut session =
             Session::try_new(Scenario::try_from_json(file.to_string()).expect("a scenario")).expect("a run");
         session.advance(FAULT_FREE_UNTIL_US);
-        let report = serde_json::to_value(consensus_engine::report::Report::of(session.world())).expect("a report");
+        let report = serde_json::to_value(consensus_simulation::report::Report::of(session.world())).expect("a report");
         for node in report["nodes"].as_array().expect("nodes") {
             assert_eq!(node["delivered"], json!(["red"][..commands]), "{}", scenario.protocol.id);
         }

@@ -1,8 +1,8 @@
 //! Tests challenges and lessons whose conditions depend on time, such as the goal "no leader for 5 s".
 
 use consensus_engine::learning::{Challenge, Lesson, grade};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Recording, Verb, link};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::{Recording, Verb, link};
 use serde_json::{Value, json};
 
 /// Parses the fixture challenge, whose goal is 5 s without a leader, after applying `change` to its JSON.
@@ -87,7 +87,7 @@ fn an_action_before_the_student_takes_over_counts_in_no_part_of_a_goal() {
         let challenge =
             modified_challenge(|file| file["goal"] = json!({combinator: [file["goal"], {"crashes": 0}]})).unwrap();
         assert!(grade(&challenge, &challenge.solved().unwrap()).met);
-        let mut session = consensus_engine::Session::try_new(challenge.scenario.clone()).unwrap();
+        let mut session = consensus_engine::session::Session::try_new(challenge.scenario.clone()).unwrap();
         session.advance(1000);
         assert!(
             session

@@ -3,9 +3,9 @@
 
 use super::challenge;
 use consensus_engine::learning::{Challenge, grade};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Recording, Verb};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Recording, Verb};
 
 /// Runs a challenge for one second, performs the actions in `verbs`, and returns the recording of the finished run.
 fn run_with_actions(challenge: &Challenge, verbs: &[Verb]) -> Recording {
@@ -25,7 +25,7 @@ fn reasons(challenge: &Challenge, recording: &Recording) -> Vec<(String, bool)> 
     grade.reasons.into_iter().map(|reason| (reason.sentence, reason.event.is_some())).collect()
 }
 
-const LEADER: NodeId = consensus_engine::scenario::LEADER;
+const LEADER: NodeId = consensus_simulation::scenario::LEADER;
 
 #[test]
 fn the_reference_solution_has_no_reasons() {
@@ -120,7 +120,7 @@ fn a_broken_assumption_does_not_count() {
     let mut challenge = challenge("unseat-a-leader");
     challenge.allow.push("crash");
     challenge.allow.push("restart");
-    challenge.keep.push(consensus_engine::properties::Assumption::StableStorage);
+    challenge.keep.push(consensus_simulation::properties::Assumption::StableStorage);
     let recording = run_with_actions(
         &challenge,
         &[Verb::Crash { node: NodeId(0) }, Verb::Restart { node: NodeId(0), disk_lost: true }],

@@ -4,8 +4,8 @@ use super::challenges;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::rescue::last_chance;
 use consensus_engine::learning::solution;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Verb;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Verb;
 
 #[test]
 fn an_attempt_goes_back_to_before_the_step_that_ruined_it() {

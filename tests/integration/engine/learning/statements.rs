@@ -4,7 +4,7 @@ use super::{challenge, challenges, files, lessons::lessons, text};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::lesson::{Answers, Exercise};
 use consensus_engine::learning::{Challenge, Lesson, grade, solution};
-use consensus_engine::scenario::{Condition, Scenario};
+use consensus_simulation::scenario::{Condition, Scenario};
 use serde_json::{Value, json};
 
 /// Returns every string in `json` that contains a space, which excludes ids and most keywords.

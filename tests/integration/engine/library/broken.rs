@@ -4,13 +4,13 @@
 //!
 //! `cargo xtask update` writes `tests/integration/engine/testdata/broken.txt` and `docs/broken-variants.md`.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::properties::{Name, Property, Status};
-use consensus_engine::protocol::{Problem, Variant};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{Problem, Variant};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::{Name, Property, Status};
+use consensus_simulation::scenario::{Scenario, library};
+use consensus_simulation::simulation::EndReason;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 

@@ -2,11 +2,11 @@
 //! xtask update` writes the results to `tests/integration/engine/testdata/storm.txt`.
 
 use consensus_engine::comparison::{self, ProtocolResult};
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Milestone, MilestoneKind, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Scenario, library};
+use consensus_simulation::simulation::{Milestone, MilestoneKind, World};
 
 /// Returns the built-in storm scenarios, one per protocol.
 fn scenarios() -> Vec<Scenario> {

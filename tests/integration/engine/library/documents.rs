@@ -1,9 +1,9 @@
 //! Checks the documentation against the code. `README.md` and `docs/glossary.md` must list every protocol, and the
 //! tests, files and UI labels that the documentation mentions must exist.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::Problem;
-use consensus_engine::protocols::registry;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::Problem;
+use consensus_protocols::protocols::registry;
 
 /// Returns the row of one protocol in the glossary.
 fn glossary_row(info: &AnyProtocol) -> String {

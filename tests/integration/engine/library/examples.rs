@@ -1,10 +1,10 @@
 //! Runs the examples, and checks that the Rust code in `docs/adding-a-protocol.md` and `docs/javascript.md` matches
 //! them.
 
-use consensus_engine::checker::StopReason;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::scenario::Scenario;
-use consensus_engine::swarm;
+use consensus_checker::checker::StopReason;
+use consensus_checker::swarm;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_simulation::scenario::Scenario;
 use test_support::examples::{library, primary_backup, skeleton};
 
 #[test]
@@ -29,7 +29,7 @@ fn the_checker_finds_the_flaw_of_the_first_version_and_none_in_the_second() {
 #[test]
 fn random_scenarios_find_no_flaw() {
     assert!(primary_backup::swarm(1..301).unwrap().is_empty());
-    assert!(primary_backup::run().unwrap().world().application(consensus_engine::protocol::NodeId(2)).position > 10);
+    assert!(primary_backup::run().unwrap().world().application(consensus_protocols::protocol::NodeId(2)).position > 10);
 }
 
 #[test]

@@ -5,9 +5,9 @@
 //! links must keep opening the same run. The recordings include one link per encoding, with user interventions: a
 //! crash, a held message, a duplicated message and a slow node.
 
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::library;
 use test_support::golden;
 
 #[test]

@@ -1,10 +1,10 @@
 //! Runs each protocol in the three partial-connectivity cases of the Omni-Paxos paper, and tests the scenarios that
 //! model real outages. `cargo xtask update` writes the table of results in `docs/networks.md`.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::library;
+use consensus_simulation::simulation::World;
 
 const CASES: [&str; 3] = ["quorum-loss", "constrained-election", "chained"];
 

@@ -1,13 +1,13 @@
 //! Checks that `docs/file-formats.md` and the JSON Schemas in `www/schemas` agree with the code on the formats of
 //! scenarios, histories and reports.
 
-use consensus_engine::catalogue;
-use consensus_engine::properties::linearizable;
-use consensus_engine::protocol::SettingKind;
-use consensus_engine::registry;
-use consensus_engine::scenario::preset::Preset;
-use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::SettingKind;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::catalogue;
+use consensus_simulation::properties::linearizable;
+use consensus_simulation::scenario::preset::Preset;
+use consensus_simulation::scenario::{Scenario, library};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use std::fmt::Display;

@@ -1,9 +1,9 @@
 //! Tests that the built-in scenarios demonstrate what their titles and descriptions claim.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::report::Report;
-use consensus_engine::scenario::{Recording, library};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::report::Report;
+use consensus_simulation::scenario::{Recording, library};
 
 fn session(stem: &str) -> Session {
     let mut session = Session::try_new(library::shipped(stem).expect(stem).try_scenario().expect(stem)).expect(stem);

@@ -1,6 +1,7 @@
 //! Tests that Ben-Or's binary consensus accepts only the values 0 and 1, both from a script and interactively.
 
-use consensus_engine::{Scenario, Session, Verb};
+use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Scenario, Verb};
 use test_support::harness::n;
 
 #[test]

@@ -1,8 +1,8 @@
 //! Tests the broadcast protocols under crashes and restarts. Their guarantees do not cover restarts, but a restart with
 //! an intact disk must still not violate their delivery order.
 
-use consensus_engine::properties::{Property, Status};
-use consensus_engine::simulation::{Options, World};
+use consensus_simulation::properties::{Property, Status};
+use consensus_simulation::simulation::{Options, World};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use test_support::effort::TestEffort;

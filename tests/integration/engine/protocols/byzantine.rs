@@ -4,11 +4,11 @@
 //! different part of the cluster.
 
 use super::runs::with_fields;
-use consensus_engine::checker::walks::{Plan, Walks};
-use consensus_engine::diagnosis::{Cause, diagnose};
-use consensus_engine::protocol::{NodeId, NodeSet, liars};
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::walks::{Plan, Walks};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::{NodeId, NodeSet, liars};
+use consensus_simulation::diagnosis::{Cause, diagnose};
+use consensus_simulation::scenario::Scenario;
 use serde_json::{Value, json};
 
 const CRASH_TOLERANT_PROTOCOLS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];

@@ -2,15 +2,15 @@
 //! with Byzantine nodes ("liars" in the settings). Such a node equivocates by running as two twins.
 
 use super::byzantine::{run, scenario};
-use consensus_engine::checker::answer::{Answer, try_ask};
-use consensus_engine::checker::request::CheckRequest;
-use consensus_engine::checker::walks::{Plan, Walks};
-use consensus_engine::properties::{Property, Status, linearizable};
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::report;
-use consensus_engine::scenario::{Scenario, library};
+use consensus_checker::checker::answer::{Answer, try_ask};
+use consensus_checker::checker::request::CheckRequest;
+use consensus_checker::checker::walks::{Plan, Walks};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::properties::{Property, Status, linearizable};
+use consensus_simulation::report;
+use consensus_simulation::scenario::{Scenario, library};
+use consensus_simulation::simulation::EndReason;
 use serde_json::{Value, json};
 
 fn search(scenario: &Scenario, request: Value) -> Answer {

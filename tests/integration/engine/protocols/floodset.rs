@@ -2,12 +2,12 @@
 //! assumptions in its ledger. Δ is the bound on message delays and processing steps.
 
 use super::runs::with_fields;
-use consensus_engine::properties::Status;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Model;
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Options;
-use consensus_engine::swarm;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::Model;
+use consensus_simulation::simulation::Options;
 use serde_json::{Value, json};
 
 fn run(network: Value, disk_us: u64, overrides: Value) -> Session {

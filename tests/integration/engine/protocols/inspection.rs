@@ -1,11 +1,11 @@
 //! Checks that the roles, timer purposes and variables that protocols expose for inspection match how the nodes behave.
 
-use consensus_engine::protocol::{Datum, NodeId, NodeRole, TimerPurpose};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Scenario, Verb, library};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
-use consensus_engine::swarm;
+use consensus_protocols::protocol::{Datum, NodeId, NodeRole, TimerPurpose};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Scenario, Verb, library};
+use consensus_simulation::simulation::{EventKind, World};
 
 /// Calls `check` with the world before and after each of the first events.
 fn for_each_step(scenario: Scenario, mut check: impl FnMut(&World, &World)) {

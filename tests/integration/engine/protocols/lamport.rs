@@ -1,7 +1,7 @@
 //! Tests the message cost of Lamport's total order broadcast, and its behaviour after a crash. The numbered deviations
 //! from the paper are listed in `docs/deviations.md`.
 
-use consensus_engine::Session;
+use consensus_engine::session::Session;
 use serde_json::json;
 use test_support::harness::n;
 

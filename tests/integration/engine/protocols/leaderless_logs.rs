@@ -2,11 +2,12 @@
 //! "randomised log"). The numbered deviations from the papers are listed in `docs/deviations.md`.
 
 use super::runs::with_fields;
-use consensus_engine::checker::{answer, request::CheckRequest};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::report::Report;
-use consensus_engine::scenario::library;
+use consensus_checker::checker::answer;
+use consensus_checker::checker::request::CheckRequest;
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::report::Report;
+use consensus_simulation::scenario::library;
 use serde_json::{Value, json};
 
 fn run(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Session {

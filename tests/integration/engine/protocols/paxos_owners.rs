@@ -1,8 +1,9 @@
 //! Tests the Paxos settings `ballots` and `proposers`: parallel lists that assign ballot numbers to specific nodes.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Recording, link};
-use consensus_engine::{Scenario, Session};
+use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::scenario::{Recording, link};
 use serde_json::{Value, json};
 
 fn scenario(settings: Value, script: Value) -> Result<Scenario, String> {

@@ -2,8 +2,8 @@
 //! paper are listed in `docs/deviations.md`.
 
 use crate::protocols::byzantine::run;
-use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
 use serde_json::{Value, json};
 
 fn delivered(session: &Session, node: u8) -> u64 {

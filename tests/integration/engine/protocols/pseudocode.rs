@@ -3,14 +3,14 @@
 
 mod declarations;
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::pseudocode::{Line, Part, Pseudocode, Rule};
-use consensus_engine::protocol::{SettingKind, SettingValue};
-use consensus_engine::protocols::{paxos, raft, registry};
-use consensus_engine::scenario::{Scenario, library};
+use consensus_checker::swarm;
 use consensus_engine::session::{Explanation, Session};
-use consensus_engine::simulation::World;
-use consensus_engine::swarm;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::pseudocode::{Line, Part, Pseudocode, Rule};
+use consensus_protocols::protocol::{SettingKind, SettingValue};
+use consensus_protocols::protocols::{paxos, raft, registry};
+use consensus_simulation::scenario::{Scenario, library};
+use consensus_simulation::simulation::World;
 use std::collections::BTreeSet;
 
 /// The number of random runs of a correct protocol, and the maximum for a broken variant to reach its faulty rule.
@@ -71,7 +71,7 @@ fn check_reports(scenario: &Scenario, reached: &mut BTreeSet<&'static str>) {
         && let Some(applied) = world.step_reporting()
     {
         let event = world.trace().events[world.events() as usize - 1];
-        let line = || consensus_engine::session::describe(&world, &event);
+        let line = || consensus_simulation::report::describe(&world, &event);
         assert_eq!(event.runs_handler(), !applied.is_empty(), "{}: {}", scenario.title, line());
         for applied in applied {
             if !rules.iter().any(|rule| rule.name == applied.rule.name) {

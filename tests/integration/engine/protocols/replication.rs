@@ -3,14 +3,14 @@
 //! independent checker must find the clients' history linearizable.
 
 use consensus_engine::comparison;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::properties::linearizable::{self, Witness};
-use consensus_engine::properties::{Property, Status};
-use consensus_engine::protocol::{Command, NodeId, Problem};
-use consensus_engine::report;
-use consensus_engine::scenario::{Scenario, StateMachine, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{Command, NodeId, Problem};
+use consensus_simulation::properties::linearizable::{self, Witness};
+use consensus_simulation::properties::{Property, Status};
+use consensus_simulation::report;
+use consensus_simulation::scenario::{Scenario, StateMachine, library};
+use consensus_simulation::simulation::{EventKind, World};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,10 +1,10 @@
 //! Checks the verdicts on an asynchronous log that arms no timer, and so depends on its clients' retries.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::*;
-use consensus_engine::scenario::{Model, Scenario, Step, Verb, default_scenario};
 use consensus_engine::session::Session;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::*;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Model, Scenario, Step, Verb, default_scenario};
 use test_support::examples::skeleton::{Disk, Skeleton, SkeletonMessage, SkeletonTimer};
 
 /// Redirects every client to n0, and commits nothing.

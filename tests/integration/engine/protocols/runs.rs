@@ -1,7 +1,7 @@
 //! Helpers that build scenarios from JSON and run them in the simulation.
 
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::Scenario;
 use serde_json::Value;
 
 /// Returns `file` with the top-level fields of `overrides` added or replaced. `null` removes a field.

@@ -1,6 +1,8 @@
 //! Tests that the random scenarios generated for swarm testing are valid.
 
-use consensus_engine::{Session, registry, swarm};
+use consensus_checker::swarm;
+use consensus_engine::session::Session;
+use consensus_protocols::protocols::registry;
 use test_support::effort::TestEffort;
 
 #[test]

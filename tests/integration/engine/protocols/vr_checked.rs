@@ -1,11 +1,11 @@
 //! Model-checks Viewstamped Replication within small bounds: one request, and at most one timeout per replica.
 
-use consensus_engine::checker::answer::{Answer, try_ask};
-use consensus_engine::checker::cluster::Question;
-use consensus_engine::checker::{Bounds, Order, StopReason};
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::answer::{Answer, try_ask};
+use consensus_checker::checker::cluster::Question;
+use consensus_checker::checker::{Bounds, Order, StopReason};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario::Scenario;
 
 /// Returns a checker query for lost acknowledged writes, with these bounds on crashes and views.
 fn question(crashes: u8, views: u64) -> Question {

@@ -1,11 +1,11 @@
 //! Tests Viewstamped Replication with up to f failures and with more: which assumptions a run reports as broken, how a
 //! stall is diagnosed, and which properties still hold.
 
-use consensus_engine::properties::Assumption;
-use consensus_engine::report::Report;
-use consensus_engine::scenario::Model;
-use consensus_engine::simulation::{Options, World};
-use consensus_engine::swarm;
+use consensus_checker::swarm;
+use consensus_simulation::properties::Assumption;
+use consensus_simulation::report::Report;
+use consensus_simulation::scenario::Model;
+use consensus_simulation::simulation::{Options, World};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use test_support::effort::TestEffort;
@@ -127,7 +127,7 @@ fn no_restart_is_suggested_if_recovery_cannot_finish() {
 /// Most must still end in a state that requires progress, or the swarm's liveness check would be vacuous.
 #[test]
 fn most_random_scenarios_end_in_a_state_that_requires_progress() {
-    let info = consensus_engine::protocols::registry::find("vr").unwrap();
+    let info = consensus_protocols::protocols::registry::find("vr").unwrap();
     let (mut progress_required, mut bounded, mut broken) = (0, 0, 0);
     let effort = TestEffort::new(100, 400);
     for seed in effort.seeds() {

@@ -1,6 +1,7 @@
 //! Tests Zab's leader election under partial connectivity, and a follower's recovery after it loses its disk.
 
-use consensus_engine::{Scenario, Session};
+use consensus_engine::session::Session;
+use consensus_simulation::scenario::Scenario;
 use serde_json::{Value, json};
 use test_support::harness::n;
 

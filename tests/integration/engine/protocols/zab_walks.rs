@@ -1,9 +1,9 @@
 //! Tests Zab with random walks. Nodes crash and restart between any two disk writes, timers fire at any time, and
 //! messages are lost, duplicated and reordered.
 
-use consensus_engine::properties::{Moment, Monitor, Observation};
 use consensus_protocols::protocol::{Protocol, SettingValue};
 use consensus_protocols::protocols::zab::{Zab, ZabMessage, ZabTimer};
+use consensus_simulation::properties::{Moment, Monitor, Observation};
 use test_support::effort::TestEffort;
 use test_support::harness::{Cluster, Envelope, Move, Random, Walk, command, n};
 

@@ -2,12 +2,12 @@
 
 use crate::beats::runs;
 use crate::beats::witness::Witness;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::MessageStatus;
 use consensus_figures::figure::{Figure, Kind, Request};
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::MessageStatus;
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::past::Past;
 use consensus_views::protocols::paxos::attempts::Attempts;

@@ -4,13 +4,13 @@
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
 use crate::beats::{examine, narrate, opened};
-use consensus_engine::protocol::liars::{self, FIRST_LIAR, LIARS, LIE_FROM_MS};
-use consensus_engine::protocol::{NodeSet, SettingValue};
-use consensus_engine::protocols::registry;
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
-use consensus_engine::swarm;
 use consensus_narration::beats::{Beat, BeatClaim};
+use consensus_protocols::protocol::liars::{self, FIRST_LIAR, LIARS, LIE_FROM_MS};
+use consensus_protocols::protocol::{NodeSet, SettingValue};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::simulation::Random;
 use consensus_views::english::number;
 use consensus_views::setup;
 use std::collections::BTreeMap;

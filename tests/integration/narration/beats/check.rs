@@ -3,11 +3,11 @@
 
 use crate::beats::reasons;
 use crate::beats::witness::Witness;
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::{Command, LeaderModel, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
-use consensus_engine::protocols::registry;
-use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
 use consensus_narration::beats::{Answer, Beat, BeatClaim, Fate, Fault, Fold, Reason, Silence, Tally};
+use consensus_protocols::protocol::{Command, LeaderModel, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::Status;
+use consensus_simulation::simulation::{EventKind, MessageStatus, MilestoneKind, World};
 use std::collections::BTreeSet;
 use test_support::ensure;
 use test_support::witness::quorum_among;
@@ -94,7 +94,7 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
                 let Answer { from, yes, reason, .. } = answer;
                 let record = world.trace().messages[message.id as usize];
                 ensure!(record.from == *from && *yes == (witness.contents[&message.id].purpose != Purpose::Refuse));
-                let asked = |arrival: &consensus_engine::simulation::Event| {
+                let asked = |arrival: &consensus_simulation::simulation::Event| {
                     (arrival.peer, arrival.aux) == (*asker, *kind)
                         && witness.contents.get(&arrival.data).is_none_or(|carried| carried.epoch == *epoch)
                 };
@@ -349,18 +349,18 @@ fn check_tally(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) 
             || world.scenario().protocol.id == "raft"
     );
     let name = world.scenario().protocol.message_kinds()[usize::from(*kind)].name;
-    let granting_sender =
-        |(record, contents): (consensus_engine::simulation::MessageRecord, &consensus_engine::protocol::Contents)| {
-            let is_yes = record.to == *asker
-                && record.kind == kind + 1
-                && record.positive
-                && contents.purpose != Purpose::Refuse;
-            (is_yes
-                && (contents.epoch == *epoch
-                    || contents.epoch == 0
-                    || !matches!(name, "RequestVote" | "Prepare" | "Accept")))
-            .then_some(record.from)
-        };
+    let granting_sender = |(record, contents): (
+        consensus_simulation::simulation::MessageRecord,
+        &consensus_protocols::protocol::Contents,
+    )| {
+        let is_yes =
+            record.to == *asker && record.kind == kind + 1 && record.positive && contents.purpose != Purpose::Refuse;
+        (is_yes
+            && (contents.epoch == *epoch
+                || contents.epoch == 0
+                || !matches!(name, "RequestVote" | "Prepare" | "Accept")))
+        .then_some(record.from)
+    };
     let said_yes: NodeSet = witness.messages(end).filter_map(granting_sender).collect();
     let others = |nodes: NodeSet| nodes.difference(NodeSet::of(*asker));
     ensure!(others(have).is_subset(others(said_yes)));
@@ -373,7 +373,7 @@ fn check_tally(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) 
     }
     if matches!(name, "RequestVote" | "Prepare") && world.scenario().variant == "correct" {
         // A node may be left out only if its positive reply was lost.
-        let is_lost = |(record, _): &(consensus_engine::simulation::MessageRecord, _)| {
+        let is_lost = |(record, _): &(consensus_simulation::simulation::MessageRecord, _)| {
             matches!(record.status, MessageStatus::Lost | MessageStatus::LostAtOnce)
         };
         let lost: NodeSet = witness.messages(end).filter(is_lost).filter_map(granting_sender).collect();
@@ -428,7 +428,7 @@ fn check_fold(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
         let marks = || world.trace().milestones.iter().filter(|milestone| beat.events.contains(&milestone.event));
         let elected = marks().filter(|milestone| matches!(milestone.kind, MilestoneKind::Elected { .. }));
         ensure!(elected.map(|milestone| milestone.node).eq(fold.leaders.iter().copied()));
-        let applies = |milestone: &&consensus_engine::simulation::Milestone| {
+        let applies = |milestone: &&consensus_simulation::simulation::Milestone| {
             let delivered = &witness.around(milestone.event).1.application(milestone.node).delivered;
             let mut recent = delivered.iter().rev().take_while(|delivery| delivery.event == milestone.event);
             recent.any(|delivery| {
@@ -445,7 +445,7 @@ fn check_fold(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
         ensure!(record.sent == *event);
         let is_final = protocol.message_kinds()[usize::from(record.kind)].name != "PreVote" && contents.epoch > 0;
         let campaigns_for_another = protocol.model().leadership == LeaderModel::Rotating;
-        let wins = |led: &consensus_engine::simulation::LeadershipInterval| {
+        let wins = |led: &consensus_simulation::simulation::LeadershipInterval| {
             led.epoch == contents.epoch && (led.node == record.from || campaigns_for_another)
         };
         ensure!(

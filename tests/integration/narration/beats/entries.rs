@@ -5,11 +5,11 @@ use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
 use crate::beats::words::named;
 use crate::beats::{examine_with, narrate, opened};
-use consensus_engine::protocol::{Command, LogEntry, NodeId};
-use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
 use consensus_narration::beats::{Beat, BeatClaim};
+use consensus_protocols::protocol::{Command, LogEntry, NodeId};
+use consensus_simulation::scenario::{Action, Scenario, Verb};
+use consensus_simulation::simulation::World;
 use std::collections::BTreeMap;
 use test_support::ensure;
 

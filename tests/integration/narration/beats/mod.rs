@@ -17,11 +17,11 @@ mod witness;
 mod words;
 
 use check::Checked;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
 use consensus_narration::beats::{self, Beat};
-use consensus_presentation::scenarios::moment;
+use consensus_narration::moment;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::library;
 use std::collections::BTreeMap;
 use test_support::cases::{Case, cases};
 use test_support::effort::TestEffort;

@@ -1,14 +1,14 @@
 //! Tests how the player moves between beats (narrated steps): forward, back, and automatically after the leader
 //! crashes.
 
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_narration::beats::BeatClaim;
 use consensus_narration::command::input;
 use consensus_player::player::{Player, SPEEDS};
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Scenario, Verb};
 use consensus_views::setup;
 
 const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];

@@ -1,13 +1,13 @@
 //! Tests where the Next button stops, how a beat (a narrated step) is restored after a reload, and how the user's own
 //! actions are narrated.
 
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Verb, link};
 use consensus_engine::session::Session;
 use consensus_narration::beats::{self, BeatClaim};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Verb, link};
 use consensus_views::setup;
 
 /// Returns the run with which a protocol opens on the page.

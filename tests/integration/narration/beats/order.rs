@@ -5,9 +5,9 @@ use crate::beats::check::Checked;
 use crate::beats::examine_with;
 use crate::beats::witness::Witness;
 use crate::beats::words::named;
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::simulation::{MilestoneKind, World};
 use consensus_narration::beats::{Beat, BeatClaim};
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::simulation::{MilestoneKind, World};
 use test_support::ensure;
 
 fn kind(world: &World, kind: u8) -> &'static str {

@@ -2,8 +2,8 @@
 //! presses of the Next button.
 
 use crate::beats::{narrate, opened};
-use consensus_engine::scenario::library;
 use consensus_narration::beats::{self, BeatClaim};
+use consensus_simulation::scenario::library;
 
 const MAX_PRESSES: usize = 15;
 

@@ -3,11 +3,11 @@
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
-use consensus_engine::erased::cluster::Nodes;
-use consensus_engine::protocol::{Contents, NodeId, NodeSet, Purpose};
-use consensus_engine::protocols::zab::Zab;
-use consensus_engine::simulation::{MessageRecord, World};
 use consensus_narration::beats::{Beat, Fold, Merit, Reason, Vote};
+use consensus_protocols::erased::cluster::Nodes;
+use consensus_protocols::protocol::{Contents, NodeId, NodeSet, Purpose};
+use consensus_protocols::protocols::zab::Zab;
+use consensus_simulation::simulation::{MessageRecord, World};
 use test_support::ensure;
 
 fn variable(world: &World, node: NodeId, name: &str) -> Option<String> {

@@ -1,12 +1,12 @@
 //! Generates random runs for the narration tests. Each has random faults, and in some a simulated user also delivers
 //! messages and fires timers in any order.
 
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Verb};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
-use consensus_engine::swarm;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::Random;
 
 /// Returns the run of a seed, with its cursor where the narration starts.
 pub fn of(protocol: &'static AnyProtocol, seed: u64) -> Session {

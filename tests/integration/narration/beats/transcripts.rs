@@ -1,9 +1,9 @@
 //! Compares the beats (narrated steps) of textbook runs with their expected text.
 
 use crate::beats::{examine, narrate, opened};
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_presentation::scenarios::moment;
+use consensus_narration::moment;
+use consensus_simulation::scenario::Scenario;
 use test_support::examples::primary_backup;
 
 /// Crashes the leader of three nodes, and returns the narration up to the next leader's election.
@@ -99,7 +99,7 @@ fn no_beat_of_a_fault_free_log_narrates_a_heartbeat() {
         assert!(
             routine
                 .flat_map(|beat| &beat.messages)
-                .all(|message| message.contents.purpose != consensus_engine::protocol::Purpose::Alive),
+                .all(|message| message.contents.purpose != consensus_protocols::protocol::Purpose::Alive),
             "{stem}"
         );
     }
@@ -160,7 +160,7 @@ fn a_decision_has_an_arrow_for_each_acceptance_although_the_network_duplicates_t
     for seed in 1..=10 {
         let mut scenario = opened("paxos-one-value").scenario().clone();
         (scenario.seed, scenario.network.duplication_ppm) = (seed, 500_000);
-        scenario.network.model = consensus_engine::scenario::Model::Asynchronous;
+        scenario.network.model = consensus_simulation::scenario::Model::Asynchronous;
         let session = Session::try_new(scenario).unwrap();
         assert!(
             narrate(&session, 600).iter().any(|beat| beat.sentence.contains("accepted it in ballot")),

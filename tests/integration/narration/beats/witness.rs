@@ -1,8 +1,8 @@
 //! Replays a run and keeps the world after each event, as the ground truth for checking the narration.
 
-use consensus_engine::protocol::{Contents, NodeId};
 use consensus_engine::session::{Explanation, Session};
-use consensus_engine::simulation::{Event, EventKind, MessageRecord, World};
+use consensus_protocols::protocol::{Contents, NodeId};
+use consensus_simulation::simulation::{Event, EventKind, MessageRecord, World};
 use std::collections::BTreeMap;
 
 pub struct Witness {

@@ -2,9 +2,9 @@
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
-use consensus_engine::simulation::{Event, EventKind};
 use consensus_narration::beats::{Beat, BeatClaim, BeatMessage, Fate};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, Purpose};
+use consensus_simulation::simulation::{Event, EventKind};
 use test_support::ensure;
 
 /// Returns the nodes that a text names.

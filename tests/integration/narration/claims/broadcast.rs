@@ -2,9 +2,9 @@
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
-use consensus_engine::protocol::{Command, LeaderModel, NodeId, NodeSet};
-use consensus_engine::scenario::Verb;
-use consensus_engine::simulation::{EventKind, FIRST_ONE_SHOT};
+use consensus_protocols::protocol::{Command, LeaderModel, NodeId, NodeSet};
+use consensus_simulation::scenario::Verb;
+use consensus_simulation::simulation::{EventKind, FIRST_ONE_SHOT};
 use consensus_views::claims::BroadcastClaim;
 use test_support::ensure;
 use test_support::visitor::Moment;

@@ -3,8 +3,8 @@
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::Verb;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::Verb;
 use consensus_views::claims::ByzantineClaim;
 use test_support::ensure;
 use test_support::visitor::Moment;

@@ -1,9 +1,9 @@
 //! Checks the headline's claims about the visitor's latest change.
 
 use crate::claims::Checked;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Verb};
-use consensus_engine::simulation::{EventKind, MessageStatus};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::{EventKind, MessageStatus};
 use consensus_views::claims::change::{ChangeClaim, MessageFault};
 use test_support::ensure;
 use test_support::visitor::Moment;

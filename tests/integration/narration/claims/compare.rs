@@ -1,12 +1,12 @@
 //! Checks the side-by-side comparison of protocols or networks by replaying each of its runs.
 
 use crate::claims::known_cases::open;
-use consensus_engine::protocol::{LivenessCondition, NodeId};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Model, Recording, Scenario, Step, Verb, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EventKind;
 use consensus_player::compare::{self, Comparing, FaultChoice, Kind, Reason, words};
+use consensus_protocols::protocol::{LivenessCondition, NodeId};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Model, Recording, Scenario, Step, Verb, library};
+use consensus_simulation::simulation::EventKind;
 use consensus_views::setup;
 use test_support::witness::{self, Witness};
 
@@ -241,7 +241,7 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
         let title = words::headline(&comparing.comparison, &[], Kind::Protocols, false).0;
         let protocols = comparing.comparison.bars.iter().map(|bar| bar.scenario.protocol);
         let crash_tolerant = protocols.filter(|protocol| !protocol.tolerates_byzantine_faults());
-        let forked = consensus_engine::english::and(crash_tolerant.map(|protocol| protocol.title));
+        let forked = consensus_simulation::english::and(crash_tolerant.map(|protocol| protocol.title));
         assert!(forked.starts_with("Multi-Paxos, Raft, Zab") && forked.contains("Viewstamped Replication"), "{forked}");
         assert_eq!(title, format!("The logs diverge in {forked}, but not in PBFT."));
         for (index, bar) in comparing.comparison.bars.iter().enumerate() {

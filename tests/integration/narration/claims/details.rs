@@ -2,14 +2,14 @@
 //! the run.
 
 use crate::claims::Checked;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
-use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 use consensus_figures::spacetime::commits::Commits;
 use consensus_figures::spacetime::{Confirmation, Summary};
 use consensus_narration::details::messages::Messages;
 use consensus_narration::details::node::{NodeDetail, WorldBefore};
 use consensus_narration::events::detail::EventDetail;
 use consensus_narration::events::outcome::Outcome;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Problem};
+use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
 use test_support::ensure;
 use test_support::visitor::Moment;
 use test_support::witness;
@@ -204,7 +204,7 @@ fn last_commit(moment: &Moment<'_>) -> Checked {
 fn a_guarantee_that_is_not_promised_says_first_what_has_happened() {
     use consensus_narration::details::properties::Properties;
     use consensus_narration::details::words::status;
-    let scenario = consensus_engine::scenario::library::find("fifo-two-orders").unwrap().try_scenario().unwrap();
+    let scenario = consensus_simulation::scenario::library::find("fifo-two-orders").unwrap().try_scenario().unwrap();
     let mut session = consensus_engine::session::Session::try_new(scenario).unwrap();
     session.run();
     let lines = Properties::of(&session, None).lines;

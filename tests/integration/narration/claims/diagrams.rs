@@ -4,11 +4,11 @@
 //! `KEEP_DIAGRAMS` names a folder in which to keep the figures.
 
 use crate::claims::{Checked, Findings};
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::session::describe;
-use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus, MilestoneKind, World};
 use consensus_figures::figure::episode_names;
 use consensus_figures::figure::{Figure, Kind, Options, Request};
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::report::describe;
+use consensus_simulation::simulation::{EventKind, MessageRecord, MessageStatus, MilestoneKind, World};
 use roxmltree::{Document, Node};
 use std::ops::Range;
 use test_support::cases::cases;
@@ -275,7 +275,7 @@ impl Diagram<'_> {
             let new = world.oldest_first(|flight| flight.sent + 1 == world.events() && flight.from != flight.to);
             for contents in new.map(|(slot, _)| world.message_contents(slot)).filter(|contents| contents.epoch > 0) {
                 let epoch = format!("{} {}", protocol.epoch_word.unwrap_or_default(), contents.epoch);
-                let is_call = contents.purpose == consensus_engine::protocol::Purpose::AskToLead;
+                let is_call = contents.purpose == consensus_protocols::protocol::Purpose::AskToLead;
                 ensure!(
                     !is_call || full_text.contains(&epoch) || full_text.contains("outside this"),
                     "{epoch} has vanished"

@@ -1,7 +1,7 @@
 //! Continues a copy of a run, to check claims about what will happen.
 
-use consensus_engine::scenario::{Action, Recording, Verb};
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::{Action, Recording, Verb};
 use test_support::visitor::Moment;
 use test_support::witness::{Delivered, Witness};
 

@@ -2,12 +2,12 @@
 //! action that demonstrates the protocol.
 
 use crate::claims::known_cases::{assert_says, view};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Model, Scenario, Verb, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, EventKind};
 use consensus_narration::headline::{Suggestion, Try};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Model, Scenario, Verb, library};
+use consensus_simulation::simulation::{Event, EventKind};
 use consensus_views::setup;
 
 /// Returns a shipped run without its title, which would replace the generated headline.

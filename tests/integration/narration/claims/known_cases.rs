@@ -1,11 +1,11 @@
 //! Regression tests for false statements on the page. `links.tsv` has the link to each run, under a name such as `L1`.
 
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Scenario, link};
 use consensus_engine::session::Session;
 use consensus_narration::details::Details;
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Scenario, link};
 use consensus_views::state::sides::SideNote;
 use consensus_views::{english, setup};
 

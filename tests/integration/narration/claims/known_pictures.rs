@@ -2,12 +2,12 @@
 //! refer to the runs in `links.tsv`.
 
 use crate::claims::known_cases::{open, view};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocol::{NodeId, NodeRole, NodeSet};
-use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
 use consensus_narration::details::messages::Messages;
 use consensus_narration::details::node::{NodeDetail, WorldBefore};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet};
+use consensus_simulation::scenario::{Scenario, library};
 use consensus_views::protocols::broadcast::orders::Orders;
 use consensus_views::protocols::floodset::known_values::Knowledge;
 use consensus_views::protocols::picture::Picture;
@@ -153,7 +153,7 @@ fn a_vote_that_a_variant_forgets_is_in_memory() {
 
 #[test]
 fn an_unknown_protocol_gets_neutral_sentences() {
-    let unknown = consensus_engine::protocol::ProtocolInfo {
+    let unknown = consensus_protocols::protocol::ProtocolInfo {
         id: "unknown",
         ..**AnyProtocol::of::<primary_backup::PrimaryBackup>()
     };

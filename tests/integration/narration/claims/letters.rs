@@ -1,7 +1,7 @@
 //! Replays a run to recover the contents of its messages, which the trace does not keep.
 
-use consensus_engine::protocol::Contents;
-use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
+use consensus_protocols::protocol::Contents;
+use consensus_simulation::simulation::{MessageRecord, MessageStatus, World};
 use test_support::visitor::Moment;
 
 /// A message that has been in flight. Messages that were dropped on sending are not recorded.

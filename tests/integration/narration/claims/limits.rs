@@ -2,11 +2,11 @@
 
 use crate::claims::Checked;
 use crate::claims::known_cases::assert_says;
-use consensus_engine::protocol::NodeSet;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus, World};
 use consensus_narration::headline::Try;
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{EventKind, MessageRecord, MessageStatus, World};
 use consensus_views::claims::limit::LimitClaim;
 use serde_json::{Value, json};
 use test_support::ensure;

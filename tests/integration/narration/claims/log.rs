@@ -3,8 +3,8 @@
 use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::nodes::{fresh_commits, size};
-use consensus_engine::protocol::{Command, NodeId, NodeSet, SettingValue};
-use consensus_engine::simulation::EventKind;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, SettingValue};
+use consensus_simulation::simulation::EventKind;
 use consensus_views::claims::LogClaim;
 use consensus_views::claims::log::Election;
 use test_support::ensure;

@@ -1,12 +1,12 @@
 //! Tests that the main button on each protocol's opening screen demonstrates that protocol.
 
 use crate::claims::known_cases::view;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::Session;
 use consensus_narration::headline::Try;
-use consensus_presentation::scenarios::moment;
+use consensus_narration::moment;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Scenario, library};
 use consensus_views::setup;
 use test_support::ensure;
 

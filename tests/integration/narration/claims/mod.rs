@@ -31,7 +31,7 @@ mod steady;
 mod storyboard;
 mod wording;
 
-use consensus_engine::scenario::{Model, Scenario};
+use consensus_simulation::scenario::{Model, Scenario};
 use consensus_views::claims::Claim;
 use consensus_views::claims::{ByzantineClaim, OrderClaim};
 use std::collections::{BTreeMap, BTreeSet};
@@ -256,7 +256,7 @@ fn what_is_said_while_an_adversary_deposes_leaders_is_true() {
 
 #[test]
 fn what_the_shipped_scenarios_say_at_their_end_is_true() {
-    use consensus_engine::scenario::library;
+    use consensus_simulation::scenario::library;
     let mut findings = Findings::default();
     for shipped in library::all().chain(library::BUGS) {
         visitor::watch(shipped.try_scenario().unwrap(), |moment| findings.examine(moment));

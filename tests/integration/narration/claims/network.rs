@@ -3,9 +3,9 @@
 mod name;
 
 use crate::claims::Checked;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Model;
-use consensus_engine::simulation::{EventKind, MessageStatus, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Model;
+use consensus_simulation::simulation::{EventKind, MessageStatus, World};
 use consensus_views::claims::NetworkClaim;
 use test_support::ensure;
 use test_support::visitor::Moment;

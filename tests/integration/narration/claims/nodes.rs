@@ -2,9 +2,9 @@
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::scenario::{Model, Verb};
-use consensus_engine::simulation::{EventKind, MessageStatus, World};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_simulation::scenario::{Model, Verb};
+use consensus_simulation::simulation::{EventKind, MessageStatus, World};
 use consensus_views::claims::NodeClaim;
 use consensus_views::claims::nodes::QuorumSize;
 use consensus_views::perspective::LastSeen;

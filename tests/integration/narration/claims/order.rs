@@ -4,9 +4,9 @@
 use crate::claims::Checked;
 use crate::claims::broadcast::{are_prefixes, deliverers, one_order};
 use crate::claims::future::Future;
-use consensus_engine::protocol::{NodeId, NodeSet, Wait};
-use consensus_engine::scenario::{Model, Verb};
-use consensus_engine::simulation::EventKind;
+use consensus_protocols::protocol::{NodeId, NodeSet, Wait};
+use consensus_simulation::scenario::{Model, Verb};
+use consensus_simulation::simulation::EventKind;
 use consensus_views::claims::OrderClaim;
 use consensus_views::protocols::broadcast::counterexample::{Counterexample, Order};
 use consensus_views::protocols::work::{OpenWork, Tally};

@@ -2,8 +2,8 @@
 
 use crate::claims::Checked;
 use crate::claims::letters::{SentMessage, replay};
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
-use consensus_engine::simulation::{EventKind, MessageStatus};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
+use consensus_simulation::simulation::{EventKind, MessageStatus};
 use consensus_views::colour::Label;
 use consensus_views::protocols::ben_or::votes::{Reason, Votes};
 use consensus_views::protocols::broadcast::orders::Orders;

@@ -2,11 +2,11 @@
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
-use consensus_engine::diagnosis::stall::Stall;
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_narration::headline::Try;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::diagnosis::stall::Stall;
+use consensus_simulation::scenario::{Action, Scenario, Verb};
 use consensus_views::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NodeClaim};
 use serde_json::json;
 use test_support::ensure;

@@ -2,10 +2,10 @@
 
 use crate::claims::future::Future;
 use crate::claims::{Checked, network};
-use consensus_engine::diagnosis::stall::{Progress, RootCause, UnavailablePrimaries};
-use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem};
-use consensus_engine::scenario::Model;
-use consensus_engine::simulation::EventKind;
+use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, Problem};
+use consensus_simulation::diagnosis::stall::{Progress, RootCause, UnavailablePrimaries};
+use consensus_simulation::scenario::Model;
+use consensus_simulation::simulation::EventKind;
 use consensus_views::claims::stall::StallClaim;
 use test_support::ensure;
 use test_support::visitor::Moment;

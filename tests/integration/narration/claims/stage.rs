@@ -3,9 +3,9 @@
 
 use crate::claims::future::Future;
 use crate::claims::{Checked, broadcast, network};
-use consensus_engine::properties::{Assumption, Status};
-use consensus_engine::protocol::{Command, LivenessCondition, NodeId, Problem};
-use consensus_engine::simulation::EndReason;
+use consensus_protocols::protocol::{Command, LivenessCondition, NodeId, Problem};
+use consensus_simulation::properties::{Assumption, Status};
+use consensus_simulation::simulation::EndReason;
 use consensus_views::claims::Verdict;
 use consensus_views::protocols::logs::EntryStyle;
 use consensus_views::protocols::twins::TwinStates;

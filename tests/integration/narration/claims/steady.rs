@@ -2,14 +2,14 @@
 //! has observed may change, and only a few times.
 
 use crate::claims::known_cases::{assert_says, view};
-use consensus_engine::diagnosis::stall::RootCause;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Model, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_narration::headline::{Headline, Try};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::diagnosis::stall::RootCause;
+use consensus_simulation::scenario::{Action, Model, Scenario, Verb};
 use consensus_views::claims::Claim;
 use consensus_views::claims::{BroadcastClaim, LogClaim, OrderClaim};
 use consensus_views::setup;
@@ -78,7 +78,7 @@ impl Sample {
         Sample {
             progress_at,
             has_progress_title: summary.title.iter().any(reports_progress),
-            root_cause: summary.stall.as_ref().map(|stall| stall.cause),
+            root_cause: summary.stall.as_ref().map(|stall| stall.cause.clone()),
             waited: world.now().saturating_sub(progress_at.max(asked_at).max(fault_at)),
             fault_at,
             gist: format!("{} {}", view.headline.title, view.headline.lead.0),

@@ -1,12 +1,12 @@
 //! Checks the cells and captions of storyboards (figures that summarise a run in a few panels) against the run.
 
 use super::Checked;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::scenario::{Recording, Scenario, Verb, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MilestoneKind, World};
 use consensus_figures::figure::storyboard::{Change, Panel, Row, Storyboard};
 use consensus_figures::figure::{self, Figure, Options, Request};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_simulation::scenario::{Recording, Scenario, Verb, library};
+use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
 use consensus_views::colour;
 use std::collections::BTreeMap;
 use test_support::cases::cases;

@@ -1,8 +1,8 @@
 //! Checks for text that is true but misleading: it mixes different moments, omits the cause, or uses obscure names.
 
 use crate::claims::Checked;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocols::registry;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
 use consensus_views::claims::{Claim, LogClaim, NetworkClaim, NodeClaim, PaxosClaim};
 use consensus_views::colour;
 use consensus_views::protocols::broadcast::words;

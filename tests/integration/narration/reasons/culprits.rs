@@ -2,13 +2,14 @@
 //! disappears.
 
 use crate::reasons::{effort, run, scenario, violated};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::properties::Assumption::{self, *};
-use consensus_engine::protocol::{NodeId, NodeSet, SettingValue, TimingModel};
-use consensus_engine::scenario::{Model, Network, Recording, Scenario, Step, Verb, library};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Random, World};
-use consensus_engine::{registry, swarm};
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue, TimingModel};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::Assumption::{self, *};
+use consensus_simulation::scenario::{Model, Network, Recording, Scenario, Step, Verb, library};
+use consensus_simulation::simulation::{Random, World};
 use consensus_views::blame::Culprit;
 use consensus_views::state::violation::BrokenGuarantee;
 use serde_json::json;

@@ -4,10 +4,10 @@
 mod culprits;
 mod sentences;
 
-use consensus_engine::properties::Status;
-use consensus_engine::scenario::{Recording, Scenario};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::{Recording, Scenario};
+use consensus_simulation::simulation::World;
 use test_support::effort::TestEffort;
 
 /// Returns the number of random runs of each protocol.

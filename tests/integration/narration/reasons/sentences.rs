@@ -1,12 +1,12 @@
 //! Checks what a report says about missing commands, stalls and cut links against the run.
 
 use crate::reasons::{culprits, effort, run, scenario, start};
-use consensus_engine::diagnosis::{Cause, diagnose};
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, TimingModel};
-use consensus_engine::registry;
-use consensus_engine::scenario::library;
-use consensus_engine::simulation::{Random, World};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::diagnosis::{Cause, diagnose};
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::library;
+use consensus_simulation::simulation::{Random, World};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

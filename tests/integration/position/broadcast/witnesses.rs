@@ -1,10 +1,10 @@
 //! Checks that a *witness*, the run that the solver builds for a broadcast diagram, reproduces that diagram.
 
 use super::{answer, diagram, orders};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_position::{Diagram, Event};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Scenario;
 use test_support::random_diagrams;
 
 /// Plays the witness, compares the nodes with the rows, and returns the protocol.

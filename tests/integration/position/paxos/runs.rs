@@ -1,8 +1,9 @@
 //! Checks that the solver accepts every acceptor state that random simulated runs of Paxos reach.
 
 use super::chosen;
-use consensus_engine::{Scenario, Session};
+use consensus_engine::session::Session;
 use consensus_position::*;
+use consensus_simulation::scenario::Scenario;
 use serde_json::json;
 use std::collections::BTreeSet;
 

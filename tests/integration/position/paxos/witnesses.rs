@@ -2,9 +2,10 @@
 //! *position*), and each other run must show the outcome that the answer claims.
 
 use super::{chosen, position};
-use consensus_engine::simulation::World;
-use consensus_engine::{Scenario, Session};
+use consensus_engine::session::Session;
 use consensus_position::*;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 use std::collections::BTreeSet;
 
 fn open(run: &Run) -> Session {

@@ -2,9 +2,9 @@
 //! of the Raft paper allows. The searches replicate one entry at a time, and interleave terms freely.
 
 use super::{Log, answer, branching_logs, logs, safe};
-use consensus_engine::simulation::Random;
 use consensus_position::raft::can_occur;
 use consensus_position::{Effort, Leader, Term};
+use consensus_simulation::simulation::Random;
 use std::collections::BTreeSet;
 use test_support::effort::TestEffort;
 

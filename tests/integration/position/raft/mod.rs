@@ -4,8 +4,8 @@ mod exhaustive;
 mod runs;
 mod words;
 
-use consensus_engine::simulation::Random;
 use consensus_position::{Answer, Effort, Entry, Facts, Logs, Position, Server, Term};
+use consensus_simulation::simulation::Random;
 
 type Log = Vec<Term>;
 

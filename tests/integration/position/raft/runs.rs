@@ -2,10 +2,11 @@
 //! each run that it gives as evidence must show what it claims.
 
 use super::{Log, answer, branching_logs, logs};
-use consensus_engine::simulation::{Random, World};
-use consensus_engine::{Scenario, Session};
+use consensus_engine::session::Session;
 use consensus_position::raft::can_occur;
 use consensus_position::{Effort, Leader, Logs, Position, Run, Server};
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{Random, World};
 use serde_json::json;
 
 fn state(world: &World) -> Option<Logs> {

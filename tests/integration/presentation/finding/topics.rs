@@ -2,12 +2,12 @@
 
 use super::{challenges, lessons};
 use consensus_engine::learning::Challenge;
-use consensus_engine::scenario::library;
 use consensus_engine::session::Session;
 use consensus_player::glossary::{self, ENTRIES};
 use consensus_presentation::learning::course::pages;
 use consensus_presentation::practice::{KINDS, Kind};
 use consensus_presentation::topics::{self, TOPICS, Topic};
+use consensus_simulation::scenario::library;
 
 fn ids(topics: Vec<&Topic>) -> Vec<&str> {
     topics.iter().map(|topic| topic.id).collect()

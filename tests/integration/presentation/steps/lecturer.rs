@@ -1,11 +1,11 @@
 //! Simulates a lecturer who picks a random run, acts on it at random, and pauses somewhere in it.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Model, Scenario, Scheduler, Verb, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, Random, World};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Model, Scenario, Scheduler, Verb, library};
+use consensus_simulation::simulation::{Event, Random, World};
 use consensus_views::setup;
 use test_support::cases::Case;
 

@@ -3,8 +3,8 @@
 use crate::steps::lecturer::events;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::Exercise;
-use consensus_engine::simulation::Event;
 use consensus_presentation::authoring::steps::{lesson, texts};
+use consensus_simulation::simulation::Event;
 use serde_json::{Value, json};
 
 fn shipped(id: &str) -> Value {

@@ -3,9 +3,9 @@
 
 use super::primaries::{Definition, step, zab};
 use super::*;
-use consensus_engine::checker::cluster::checked_properties::{CheckedProperties, PRIMARY_ORDER};
-use consensus_engine::checker::cluster::history_events::HistoryEvent;
-use consensus_engine::checker::cluster::history_variables::HistoryVariables;
+use consensus_checker::checker::cluster::checked_properties::{CheckedProperties, PRIMARY_ORDER};
+use consensus_checker::checker::cluster::history_events::HistoryEvent;
+use consensus_checker::checker::cluster::history_variables::HistoryVariables;
 use consensus_simulation::properties::history::Entry;
 use proptest::prelude::*;
 

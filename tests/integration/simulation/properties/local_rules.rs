@@ -1,8 +1,8 @@
 //! Tests `Act::breaks_rule`, which decides whether a single action of a node is unsafe, such as committing an entry
 //! that too few nodes hold. The tests use plain data and run no simulation.
 
-use consensus_engine::properties::local_rules::{Acceptances, Act, Entry};
 use consensus_protocols::protocol::{Command, NodeId, NodeSet};
+use consensus_simulation::properties::local_rules::{Acceptances, Act, Entry};
 
 const ENTRY: Entry = Entry { position: 1, epoch: Some(1), command: Command::NOOP };
 

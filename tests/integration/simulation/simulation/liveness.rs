@@ -1,7 +1,7 @@
 //! Tests when progress is required: which nodes must be up and connected for the liveness properties to apply.
 
 use super::scenario;
-use consensus_engine::swarm;
+use consensus_checker::swarm;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::*;
 use consensus_simulation::scenario::Scenario;

@@ -1,8 +1,8 @@
 //! Tests the liveness verdicts and stall diagnoses of Raft runs with membership changes.
 
 use super::{partially_synchronous, run};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::swarm;
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::diagnosis::diagnose;

@@ -1,7 +1,9 @@
 //! Tests how a run's report describes faults, events and the final state.
 
 use crate::simulation::{events, partially_synchronous, run, scenario};
-use consensus_engine::{NodeId, Session, Verb};
+use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::Verb;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use test_support::cases::{Case, cases};
@@ -51,7 +53,7 @@ fn a_report_has_whole_lists_and_the_state_at_the_end() {
 fn every_event_has_a_description() {
     let mut kinds = BTreeSet::new();
     for Case { protocol, seed, .. } in cases(TestEffort::new(48, 60).seeds()) {
-        let mut scenario = consensus_engine::swarm::generate(protocol, "correct", seed);
+        let mut scenario = consensus_checker::swarm::generate(protocol, "correct", seed);
         scenario.stop.events = Some(2000);
         let mut session = Session::try_new(scenario).unwrap();
         session.run();

@@ -2,8 +2,8 @@
 //! gets a diagnosis. The `swarm` module generates and checks random scenarios.
 
 use super::{manual_network, partially_synchronous, run};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::swarm;
 use consensus_protocols::protocol::{NodeId, Problem, TimingModel, Wait};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::diagnosis::{Cause, diagnose};

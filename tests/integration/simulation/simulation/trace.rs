@@ -1,11 +1,12 @@
 //! Tests that the annotated trace attributes each message and disk write to its handler, and that each protocol's
 //! `ProtocolModel` is consistent with its `ProtocolInfo`.
 
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::trace::{TraceEvent, Tracer};
-use consensus_engine::{registry, swarm};
 use consensus_protocols::protocol::{Effect, FaultModel, LeaderModel};
+use consensus_protocols::protocols::registry;
 use consensus_simulation::simulation::EventKind;
+use consensus_simulation::trace::{TraceEvent, Tracer};
 use std::rc::Rc;
 
 fn count(event: &TraceEvent, wanted: fn(&Effect) -> bool) -> usize {

@@ -2,7 +2,7 @@
 //! the start.
 
 use super::*;
-use consensus_engine::swarm;
+use consensus_checker::swarm;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Action, Count, Intervention, Pattern, Recording, Verb, link};

@@ -3,9 +3,9 @@
 //! node. A *beat* is a narrated step.
 
 use crate::layout::moments::Moment;
-use consensus_engine::protocol::{Contents, NodeId, NodeSet, Problem};
-use consensus_engine::simulation::InFlight;
 use consensus_narration::beats::{BeatMessage, Fate};
+use consensus_protocols::protocol::{Contents, NodeId, NodeSet, Problem};
+use consensus_simulation::simulation::InFlight;
 use consensus_stage::entry_key::TileStyle;
 use consensus_stage::layout::{Arc, Board, End, Lane, Layout, NoteKind, RoleKind, Row, Sample, WayKind, text_width};
 use consensus_stage::signs::Glyph;

@@ -1,13 +1,13 @@
 //! Generates layouts to check: a simulated user (a visitor) picks a random run, injects faults, and views the stage
 //! (the picture of the nodes) in windows of many sizes.
 
-use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, SECOND_FACE};
-use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
-use consensus_engine::scenario::{Action, Scenario, Verb, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Random, World};
 use consensus_narration::beats::{self, Beat};
 use consensus_player::player::scene::Scene;
+use consensus_protocols::protocol::liars::{FIRST_LIAR, LIARS, SECOND_FACE};
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_simulation::scenario::{Action, Scenario, Verb, library};
+use consensus_simulation::simulation::{Random, World};
 use consensus_stage::detail::{Attention, Detail, Topic};
 use consensus_stage::evidence::Evidence;
 use consensus_stage::layout::{Board, Content, Layout, Room, layout};

@@ -1,13 +1,13 @@
 //! Regression tests for pictures and captions that misstated a log entry. `runs.tsv` has the link or scenario of each
 //! run.
 
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Recording, Scenario, library};
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Options, Request};
 use consensus_figures::spacetime::{Confirmation, confirmed_at};
 use consensus_narration::beats;
 use consensus_narration::events::detail::EventDetail;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::{Recording, Scenario, library};
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::logs::{EntryStyle, Logs};
 use consensus_views::state::cluster::Cluster;

@@ -5,9 +5,9 @@ mod known_cases;
 mod oracle;
 mod runs;
 
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::World;
 use consensus_figures::figure::storyboard::Storyboard;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::World;
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::logs::{EntryStyle, Logs};
 use consensus_views::state::cluster::Cluster;

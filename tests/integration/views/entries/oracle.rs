@@ -1,8 +1,8 @@
 //! Applies each paper's condition for "chosen" to the variables of the nodes. It shares no code with the views, and does not
 //! read the engine's own record of chosen entries.
 
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
+use consensus_simulation::simulation::World;
 use consensus_views::colour;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,11 +1,11 @@
 //! Generates random runs of a replicated log with short client timeouts, in which leaders are cut off, crash and
 //! restart.
 
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Model, Scenario, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Random, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Model, Scenario, Verb};
+use consensus_simulation::simulation::{Random, World};
 use consensus_views::setup;
 
 /// The number of times that a run draws a fault or a repair.

@@ -3,8 +3,8 @@
 //!
 //! Given a seed as its argument, it prints the log of that run instead.
 
-use consensus_engine::audit::Reader;
-use consensus_engine::simulation::Random;
+use consensus_audit::Reader;
+use consensus_simulation::simulation::Random;
 use raft::eraftpb::Message;
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};

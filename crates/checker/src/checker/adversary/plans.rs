@@ -1,7 +1,7 @@
 //! Remembers the adversarial scheduler's plans, and lets a caller limit the time that is spent on new ones.
 //!
 //! A plan takes milliseconds, whereas an event takes a microsecond. Replays of a run on one thread therefore share
-//! their plans, even if they belong to different sessions. This module is internal, and can change in any release.
+//! their plans, even if they belong to different sessions.
 
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::{Pick, World};

@@ -5,8 +5,8 @@
 //!
 //! ```
 //! # mod consensus_engine { pub use {consensus_checker::checker, consensus_simulation::scenario}; }
-//! use consensus_engine::checker::walks::{Plan, Walks};
-//! use consensus_engine::scenario::Scenario;
+//! use consensus_checker::checker::walks::{Plan, Walks};
+//! use consensus_simulation::scenario::Scenario;
 //!
 //! let scenario = Scenario::try_from_json(
 //!     r#"{"version": 1, "protocol": "raft", "variant": "vote-ignores-log", "nodes": 3,

@@ -6,9 +6,9 @@ use crate::numbers::number;
 use crate::output::print;
 use crate::progress::StatusLine;
 use anyhow::{Result, bail};
-use consensus_engine::checker::walks::{Plan, Walks};
-use consensus_engine::protocol::MAX_NODES;
-use consensus_engine::scenario::Scenario;
+use consensus_checker::checker::walks::{Plan, Walks};
+use consensus_protocols::protocol::MAX_NODES;
+use consensus_simulation::scenario::Scenario;
 use std::ops::RangeInclusive;
 
 /// The advice that is printed when an exhaustive search is inconclusive.

@@ -8,7 +8,7 @@ use crate::figure::sheet::Sheet;
 use crate::figure::stripes::Stripes;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
-use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo};
+use consensus_protocols::protocol::{NodeId, Problem, ProtocolInfo};
 use consensus_stage::entry_key::EntryKey;
 use consensus_stage::words as stage;
 use consensus_views::english::upper;

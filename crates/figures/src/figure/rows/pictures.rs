@@ -11,7 +11,7 @@ use crate::drawing::Ink;
 use crate::figure::sheet::Sheet;
 use crate::figure::symbol::{Cell, Symbol};
 use crate::figure::words;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_stage::words as stage;
 use consensus_views::colour::Label;
 use consensus_views::english::{joined, thousands};

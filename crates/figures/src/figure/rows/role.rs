@@ -2,7 +2,7 @@
 
 use crate::drawing::{Drawing, Ink};
 use crate::figure::pixels::{self, At};
-use consensus_engine::protocol::Problem;
+use consensus_protocols::protocol::Problem;
 use consensus_stage::evidence::{Evidence, Fact};
 use consensus_stage::layout::Row;
 use consensus_stage::words as stage;

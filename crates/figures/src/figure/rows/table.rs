@@ -5,7 +5,7 @@
 use crate::drawing::{Drawing, Ink};
 use crate::figure::pixels;
 use crate::figure::symbol::Symbol;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::text::{BODY, BOLD, SMALL};
 
 /// The space between two columns.

@@ -5,7 +5,7 @@ use crate::figure::excerpt::Excerpt;
 use crate::figure::sheet::{Numbered, Sheet};
 use crate::spacetime::content::MarkKind;
 use crate::spacetime::markers::{self, Marker};
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 use consensus_views::english::upper;
 use consensus_views::geometry::point;
 use consensus_views::text::SMALL;

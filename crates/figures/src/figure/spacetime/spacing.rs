@@ -6,8 +6,8 @@
 
 use crate::spacetime::content::{Content, MarkKind};
 use crate::spacetime::layout::EventCoordinates;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::MessageStatus;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::simulation::MessageStatus;
 use std::collections::BTreeMap;
 
 /// The space at both ends of a strip.

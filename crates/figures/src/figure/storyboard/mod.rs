@@ -32,7 +32,7 @@ use super::FigureError;
 use super::sheet::{self, Sheet};
 use columns::Columns;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 use consensus_views::state::run;
 use grid::{MIN_PANEL_WIDTH, Tile, width_per_panel};
 use snapshot::Reader;

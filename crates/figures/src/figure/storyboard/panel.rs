@@ -10,7 +10,7 @@ use super::{Storyboard, words};
 use crate::drawing::{Drawing, Form, Ink, Stroke, Style};
 use crate::figure::pixels::{self, At};
 use crate::figure::rows::{draw_node_shape, name_ink};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::colour::COLOURS;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::cluster::{Node, Status};

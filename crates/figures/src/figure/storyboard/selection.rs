@@ -8,7 +8,7 @@
 
 use super::snapshot::{Row, Snapshot};
 use super::turning_points;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_views::protocols::broadcast::held_back;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::cluster::Status;

@@ -4,12 +4,12 @@
 //! for a term, ballot or view.
 
 use super::MAX_ENTRIES;
-use consensus_engine::diagnosis::stall::{Progress, StallWatch};
-use consensus_engine::diagnosis::{Diagnosis, diagnose};
-use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::diagnosis::stall::{Progress, StallWatch};
+use consensus_simulation::diagnosis::{Diagnosis, diagnose};
+use consensus_simulation::simulation::{FIRST_ONE_SHOT, World};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::claims::log::Election;
 use consensus_views::colour::{self, Label, Names};
 use consensus_views::perspective::Perspective;

@@ -5,7 +5,7 @@
 
 use crate::figure::FigureError;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_simulation::simulation::{Event, EventKind, MilestoneKind, World};
 use consensus_views::state::{requests, run};
 use std::collections::BTreeSet;
 

@@ -2,8 +2,8 @@
 //!
 //! A series has one slide for each *beat*, a narrated step of the run.
 
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::english::{joined, nodes, upper};
 
 pub const EACH_BEAT: &str = "Every beat as a slide";

@@ -7,8 +7,8 @@ use super::grouping::Grouping;
 use super::source::Source;
 use crate::spacetime::content::Message;
 use crate::spacetime::transcript::NodeActionKind;
-use consensus_engine::protocol::Purpose;
-use consensus_engine::simulation::MessageStatus;
+use consensus_protocols::protocol::Purpose;
+use consensus_simulation::simulation::MessageStatus;
 use consensus_views::protocols::narration::MessageRole;
 use std::collections::BTreeSet;
 

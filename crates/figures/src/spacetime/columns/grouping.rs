@@ -7,8 +7,8 @@
 
 use super::source::Source;
 use crate::spacetime::content::Message;
-use consensus_engine::protocol::{Command, NodeId};
 use consensus_narration::beats::twins::Twin;
+use consensus_protocols::protocol::{Command, NodeId};
 use consensus_views::protocols::narration::MessageRole;
 use consensus_views::state::run;
 use indexmap::{IndexMap, IndexSet};

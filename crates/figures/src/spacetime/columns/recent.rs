@@ -5,9 +5,9 @@
 
 use super::source::Source;
 use crate::spacetime::content::Message;
-use consensus_engine::protocol::{Command, Purpose};
-use consensus_engine::simulation::MessageStatus;
 use consensus_narration::command::input;
+use consensus_protocols::protocol::{Command, Purpose};
+use consensus_simulation::simulation::MessageStatus;
 use consensus_views::protocols::narration::MessageRole;
 use consensus_views::state::run;
 use indexmap::{IndexMap, IndexSet};

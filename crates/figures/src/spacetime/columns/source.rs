@@ -5,7 +5,7 @@ use crate::spacetime::barrier::Partition;
 use crate::spacetime::content::{Mark, MarkKind, Message};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::{NodeAction, Transcript};
-use consensus_engine::simulation::{EventKind, MessageStatus, World};
+use consensus_simulation::simulation::{EventKind, MessageStatus, World};
 use std::ops::Range;
 
 /// Everything that happens in a range of events, from which a diagram selects what to show.

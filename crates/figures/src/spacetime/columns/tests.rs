@@ -6,10 +6,10 @@ use super::plan::StepKind;
 use super::{Exchange, Plan, Source};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::Transcript;
-use consensus_engine::protocol::{Problem, Purpose};
+use consensus_checker::swarm;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, MessageStatus, Random};
-use consensus_engine::swarm;
+use consensus_protocols::protocol::{Problem, Purpose};
+use consensus_simulation::simulation::{EventKind, MessageStatus, Random};
 use consensus_views::text::SMALL;
 use test_support::cases::{CYCLE, Case, cases};
 

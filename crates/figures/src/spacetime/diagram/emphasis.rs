@@ -5,11 +5,11 @@
 
 use crate::spacetime::content::{Content, Heading, Mark, MarkKind, Message, Title, Weight};
 use crate::spacetime::{story, words};
-use consensus_engine::protocol::Purpose;
 use consensus_engine::session::Cone;
-use consensus_engine::simulation::{MessageStatus, World};
-use consensus_engine::sorting::CompactSort;
 use consensus_narration::beats::Beat;
+use consensus_protocols::protocol::Purpose;
+use consensus_simulation::simulation::{MessageStatus, World};
+use consensus_simulation::sorting::CompactSort;
 use indexmap::IndexSet;
 
 /// Returns the weight of a message by its relation to the selected event.

@@ -4,8 +4,9 @@
 use super::{FONT, Window};
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
 use crate::spacetime::layout::Frame;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::session::{Session, describe};
+use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::report::describe;
 use consensus_views::geometry::{Point, Rect, point};
 
 /// The distance in pixels within which the pointer hovers over an event.

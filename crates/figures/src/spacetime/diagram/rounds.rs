@@ -7,8 +7,8 @@ use crate::drawing::{Align, Drawing, Ink, Text, line_height};
 use crate::spacetime::columns::{Exchange, Frame, Plan, Source, recent};
 use crate::spacetime::content::Span;
 use crate::spacetime::{markers, words};
-use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::{Rect, point};
 use consensus_views::text::{Font, SMALL};
 

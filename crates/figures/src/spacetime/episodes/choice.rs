@@ -2,8 +2,8 @@
 //! makes one diagram, such as an election or the replication of one command.
 
 use super::{Episode, Topic};
-use consensus_engine::simulation::{Event, EventKind, MessageStatus, World};
 use consensus_narration::command::input;
+use consensus_simulation::simulation::{Event, EventKind, MessageStatus, World};
 use consensus_views::state::run;
 
 /// The number of episodes after a fault that are searched for one that the fault affects.

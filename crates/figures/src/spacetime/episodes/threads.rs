@@ -8,9 +8,9 @@
 use crate::spacetime::columns::Source;
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::NodeActionKind;
-use consensus_engine::protocol::{Command, NodeId, Problem, Purpose};
-use consensus_engine::simulation::{MessageStatus, MilestoneKind};
 use consensus_narration::beats::twins::Twin;
+use consensus_protocols::protocol::{Command, NodeId, Problem, Purpose};
+use consensus_simulation::simulation::{MessageStatus, MilestoneKind};
 use consensus_views::protocols::narration::{MessageRole, Narration, Succession};
 use consensus_views::state::run;
 use indexmap::IndexMap;

@@ -3,7 +3,7 @@
 
 use super::{Attempt, Episode, EpisodeFinder, Topic, words};
 use crate::spacetime::transcript::NodeActionKind;
-use consensus_engine::protocol::{Command, Problem};
+use consensus_protocols::protocol::{Command, Problem};
 use consensus_views::state::deliveries::delivery;
 use consensus_views::state::run;
 use consensus_views::state::violation::BrokenGuarantee;

@@ -3,8 +3,8 @@
 
 use super::threads::Topic;
 use crate::spacetime::words;
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
+use consensus_simulation::simulation::World;
 use consensus_stage::words as stage;
 use consensus_views::english::{count, joined, nodes, quoted};
 use consensus_views::protocols::payload;

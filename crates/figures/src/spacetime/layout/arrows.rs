@@ -8,8 +8,8 @@ use super::{Frame, Label, LayoutBuilder};
 use crate::drawing::{Drawing, Form, Stroke, Style};
 use crate::spacetime::content::{Message, Weight};
 use crate::spacetime::markers::{self, HEAD, Marker};
-use consensus_engine::simulation::MessageStatus;
 use consensus_narration::beats::twins::Twin;
+use consensus_simulation::simulation::MessageStatus;
 use consensus_views::geometry::{Point, Rect, point};
 
 /// The width in pixels of a stub: a short arrow that shows only the departure or only the arrival of a message.

@@ -12,8 +12,8 @@ use super::folds::Folded;
 use super::labels::{Label, MAX_LABELS_PER_EVENT, Rank};
 use super::{CrampedLabel, LayoutBuilder, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::geometry::{Point, Rect, point};
 
 /// The distance between a node's line and the nearest label.

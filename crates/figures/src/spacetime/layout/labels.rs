@@ -4,9 +4,9 @@
 use crate::drawing::Ink;
 use crate::spacetime::content::{Content, MarkKind, Message, Weight};
 use crate::spacetime::words::DUPLICATE;
-use consensus_engine::protocol::{NodeId, ProtocolInfo, Purpose};
-use consensus_engine::simulation::MessageStatus;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, ProtocolInfo, Purpose};
+use consensus_simulation::simulation::MessageStatus;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::text::Font;
 use indexmap::IndexMap;
 

@@ -6,8 +6,8 @@ use crate::drawing::{Align, Ink, Stroke, Text, line_height};
 use crate::spacetime::clocks::counts as has_clocks;
 use crate::spacetime::content::Stamp;
 use crate::spacetime::markers::{BAND, Marker};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::geometry::{Point, Rect, point};
 use consensus_views::text::Font;
 

@@ -5,7 +5,7 @@ use super::joining::LOOKBACK_BEATS;
 use crate::beats::beat::{Beat, BeatMessage};
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, Note, VoteRecord};
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 use indexmap::IndexMap;
 
 /// Detects narration that is out of order: notes the nodes that sent this item's messages before their messages in the

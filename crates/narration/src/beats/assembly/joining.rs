@@ -11,7 +11,7 @@
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::selection::{Choice, Context};
-use consensus_engine::protocol::{NodeSet, Problem};
+use consensus_protocols::protocol::{NodeSet, Problem};
 use std::collections::BTreeSet;
 
 /// The number of earlier beats that are searched, for example for another item of the same group.

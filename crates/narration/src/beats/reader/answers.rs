@@ -12,8 +12,8 @@ use crate::beats::beat::{BeatMessage, Fate};
 use crate::beats::claim::{Answer, BeatClaim, Support};
 use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::reasons;
-use consensus_engine::protocol::{Command, Problem, Purpose};
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::{Command, Problem, Purpose};
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::{MessageRole, RuleUsage};
 
 impl Reader {

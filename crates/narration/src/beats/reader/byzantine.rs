@@ -7,7 +7,7 @@ use crate::beats::beat::BeatMessage;
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, Note, Thread};
 use crate::beats::twins::Twin;
-use consensus_engine::protocol::{Command, LogEntry, NodeId};
+use consensus_protocols::protocol::{Command, LogEntry, NodeId};
 use consensus_views::state::run;
 use indexmap::IndexMap;
 

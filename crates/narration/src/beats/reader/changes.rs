@@ -11,8 +11,8 @@ use crate::beats::claim::BeatClaim;
 use crate::beats::entry::{Entry, fates, has_committed_log};
 use crate::beats::item::{Item, Note, Thread};
 use crate::beats::reasons;
-use consensus_engine::protocol::{NodeRole, NodeSet};
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::{NodeRole, NodeSet};
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::RuleUsage;
 
 impl Reader {

@@ -11,10 +11,10 @@ use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Support};
 use crate::beats::entry::Entry;
 use crate::beats::item::{CommitCause, Item, Note, ThreadKind};
-use consensus_engine::protocol::pseudocode::{AppliedRule, Operand};
-use consensus_engine::protocol::{Command, Effect, NodeId};
-use consensus_engine::simulation::Delivery;
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::pseudocode::{AppliedRule, Operand};
+use consensus_protocols::protocol::{Command, Effect, NodeId};
+use consensus_simulation::simulation::Delivery;
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::{CommitRule, Counted};
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Tally;
 use crate::beats::item::{Note, Thread};
 use crate::beats::phrases;
-use consensus_engine::protocol::{Command, NodeSet, Wait};
+use consensus_protocols::protocol::{Command, NodeSet, Wait};
 use consensus_views::state::run;
 use indexmap::IndexMap;
 

@@ -6,9 +6,9 @@ use super::{GroupKey, Reader};
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::Item;
 use crate::beats::reasons;
-use consensus_engine::protocol::{Effect, NodeSet};
-use consensus_engine::simulation::EventKind;
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::{Effect, NodeSet};
+use consensus_simulation::simulation::EventKind;
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::RuleUsage;
 
 impl Reader {

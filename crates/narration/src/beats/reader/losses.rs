@@ -11,9 +11,9 @@ use super::rounds::Round;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, Note};
-use consensus_engine::protocol::{Effect, NodeId, NodeSet, Problem};
-use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus};
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::{Effect, NodeId, NodeSet, Problem};
+use consensus_simulation::simulation::{EventKind, MessageRecord, MessageStatus};
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::MessageRole;
 use consensus_views::state::run;
 

@@ -6,12 +6,12 @@ use crate::beats::beat::BeatMessage;
 use crate::beats::claim::Reason;
 use crate::beats::item::{Note, Thread, ThreadKind};
 use crate::beats::phrases;
-use consensus_engine::protocol::growing_timeouts;
-use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{NodeId, Problem, Purpose};
-use consensus_engine::simulation::EventKind;
-use consensus_engine::sorting::CompactSort;
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::growing_timeouts;
+use consensus_protocols::protocol::pseudocode::Operand;
+use consensus_protocols::protocol::{NodeId, Problem, Purpose};
+use consensus_simulation::simulation::EventKind;
+use consensus_simulation::sorting::CompactSort;
+use consensus_simulation::trace::TraceEvent;
 use indexmap::IndexMap;
 use std::ops::Range;
 

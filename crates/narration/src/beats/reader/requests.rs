@@ -20,8 +20,8 @@ use crate::beats::claim::{BeatClaim, Silence, Vote};
 use crate::beats::item::{Item, Note, Thread, ThreadKind};
 use crate::beats::reasons;
 use crate::beats::twins::Twin;
-use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem, Wait};
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet, Problem, Wait};
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::{MessageRole, RuleUsage};
 use consensus_views::state::run;
 

@@ -12,9 +12,9 @@ use super::rounds::Round;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, ThreadKind};
-use consensus_engine::protocol::{Contents, LeaderModel, NodeSet, Problem, Purpose};
-use consensus_engine::simulation::{EventKind, MessageStatus};
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::{Contents, LeaderModel, NodeSet, Problem, Purpose};
+use consensus_simulation::simulation::{EventKind, MessageStatus};
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::MessageRole;
 
 /// The number of recent rounds or log entries that are searched to recognise a retransmission.

@@ -3,8 +3,8 @@
 use super::Reader;
 use crate::beats::claim::Support;
 use crate::beats::item::Note;
-use consensus_engine::protocol::{NodeSet, Purpose, Wait};
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::{NodeSet, Purpose, Wait};
+use consensus_simulation::trace::TraceEvent;
 
 impl Reader {
     /// Records the message that arrives in this event, if it grants a request.

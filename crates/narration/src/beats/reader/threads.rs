@@ -12,9 +12,9 @@ use super::Reader;
 use super::rounds::Round;
 use crate::beats::beat::BeatMessage;
 use crate::beats::item::{Thread, ThreadKind};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::EventKind;
-use consensus_engine::trace::TraceEvent;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::EventKind;
+use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::MessageRole;
 
 /// How a request relates to the earlier messages. Rounds are identified by their indices.

@@ -5,7 +5,7 @@ use super::Reader;
 use crate::beats::claim::{Merit, Vote};
 use crate::beats::item::VoteRecord;
 use crate::beats::reasons;
-use consensus_engine::trace::{TraceEvent, TraceMessage};
+use consensus_simulation::trace::{TraceEvent, TraceMessage};
 use consensus_views::protocols;
 use consensus_views::protocols::narration::RuleUsage;
 use indexmap::IndexMap;

@@ -8,8 +8,8 @@ use crate::beats::beat::Beat;
 use crate::beats::epochs::EpochHistory;
 use crate::beats::item::{Item, Thread, ThreadKind};
 use crate::beats::twins::Twin;
-use consensus_engine::protocol::{Command, NodeId, Problem};
-use consensus_engine::simulation::{FIRST_ONE_SHOT, World};
+use consensus_protocols::protocol::{Command, NodeId, Problem};
+use consensus_simulation::simulation::{FIRST_ONE_SHOT, World};
 
 /// A category of threads or items that can repeat. Each category has its own quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -7,7 +7,7 @@
 use super::context::{Category, Context};
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::{Item, Note, Thread, ThreadKind};
-use consensus_engine::protocol::Problem;
+use consensus_protocols::protocol::Problem;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A narration skips ahead to its first fault if at most this many commands precede it.

@@ -5,7 +5,7 @@ use super::Narrator;
 use crate::beats::item::Note;
 use crate::beats::template::{Placeholders, nodes};
 use crate::beats::twins::Twin;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Returns the title and the text for the moment at which nodes become Byzantine.
 pub(super) fn introduction(byzantine: NodeSet, audiences: [NodeSet; 2]) -> (String, String) {

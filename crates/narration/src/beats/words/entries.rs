@@ -5,7 +5,7 @@ use crate::beats::entry::{Entry, EntryFate};
 use crate::beats::item::{CommitCause, Note};
 use crate::beats::phrases;
 use crate::beats::template::Placeholders;
-use consensus_engine::protocol::{Command, Membership, NodeId, NodeSet};
+use consensus_protocols::protocol::{Command, Membership, NodeId, NodeSet};
 use consensus_views::english::{joined, lower, upper};
 use consensus_views::state::origin::is_broken_variant;
 use indexmap::{IndexMap, IndexSet};

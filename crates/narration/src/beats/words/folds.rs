@@ -6,8 +6,8 @@
 use super::Narrator;
 use crate::beats::claim::Fold;
 use crate::beats::{phrases, template};
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::simulation::{MessageRecord, MilestoneKind};
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::simulation::{MessageRecord, MilestoneKind};
 use consensus_views::claims::decision::DuelClaim;
 use consensus_views::english::{count, joined};
 use consensus_views::protocols::narration::Succession;

@@ -7,10 +7,10 @@ use crate::beats::claim::{Reason, Silence};
 use crate::beats::item::Note;
 use crate::beats::phrases;
 use crate::beats::template::Placeholders;
-use consensus_engine::protocol::pseudocode::Operand;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::scenario::Model;
-use consensus_engine::simulation::TimingAssumption;
+use consensus_protocols::protocol::pseudocode::Operand;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_simulation::scenario::Model;
+use consensus_simulation::simulation::TimingAssumption;
 use consensus_views::english::short_seconds;
 use consensus_views::protocols::narration::Succession;
 

@@ -6,9 +6,9 @@ use crate::beats::beat::{BeatMessage, Fate};
 use crate::beats::item::Note;
 use crate::beats::phrases;
 use crate::beats::template::{Placeholders, nodes};
-use consensus_engine::protocol::{Command, NodeSet};
-use consensus_engine::simulation::EventKind;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{Command, NodeSet};
+use consensus_simulation::simulation::EventKind;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::english::{count, number, upper};
 
 impl Narrator<'_> {

@@ -7,7 +7,7 @@ use crate::beats::claim::{Answer, BeatClaim, Reason, Tally};
 use crate::beats::item::Note;
 use crate::beats::phrases;
 use crate::beats::template::{Placeholders, nodes};
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, Purpose};
 use consensus_views::english::{joined, number, upper};
 use consensus_views::protocols::narration::{MessageRole, Phrase};
 use indexmap::IndexMap;

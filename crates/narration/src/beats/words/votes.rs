@@ -5,7 +5,7 @@ use super::{MAX_NAMED, Narrator};
 use crate::beats::claim::{Merit, Vote};
 use crate::beats::item::Note;
 use crate::beats::template::Placeholders;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_views::english::{count, upper};
 use consensus_views::protocols::narration::Voting;
 use indexmap::IndexMap;

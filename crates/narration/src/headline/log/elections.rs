@@ -4,7 +4,7 @@
 use crate::headline::faults::Faults;
 use crate::headline::network;
 use crate::headline::summary::Situation;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::claims::log::Election;
 use consensus_views::claims::{Claim, LogClaim, NetworkClaim};
 use consensus_views::protocols;

@@ -4,8 +4,8 @@ use crate::headline::faults::Faults;
 use crate::headline::suggestion::{Suggestion, Try, restarts};
 use crate::headline::summary::Situation;
 use crate::headline::words;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::Verb;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::Verb;
 use consensus_views::interventions;
 use consensus_views::state::run;
 

@@ -2,10 +2,10 @@
 
 use super::{Choice, Effect, Menu, SLOW_US, Target, deliver_all, despite_tcp, without_tcp, words};
 use crate::player::Player;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Verb};
-use consensus_engine::simulation::{InFlight, World};
 use consensus_narration::details::words as labels;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Verb};
+use consensus_simulation::simulation::{InFlight, World};
 use consensus_views::interventions;
 use consensus_views::state::run;
 

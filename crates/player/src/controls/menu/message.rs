@@ -2,10 +2,10 @@
 
 use super::{Choice, Effect, Menu, despite_tcp, words};
 use crate::player::Player;
-use consensus_engine::scenario::Action;
 use consensus_narration::details::arrival::Obstacle;
 use consensus_narration::details::messages::{MessageLine, Messages};
 use consensus_narration::details::{Details, words as labels};
+use consensus_simulation::scenario::Action;
 
 /// How long a delay postpones a message, µs.
 const DELAY_US: u64 = 100_000;

@@ -1,5 +1,4 @@
-//! The actions that open beside a node, a link or a message when the visitor clicks it. This module is internal to the
-//! playground.
+//! The actions that open beside a node, a link or a message when the visitor clicks it.
 
 mod link;
 mod message;
@@ -9,10 +8,10 @@ pub mod words;
 pub use message::message_choices;
 
 use crate::player::Player;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Action, Count, Pattern, Verb};
-use consensus_engine::simulation::World;
 use consensus_narration::details::Details;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Action, Count, Pattern, Verb};
+use consensus_simulation::simulation::World;
 use consensus_views::labels::act::SETTLE;
 use consensus_views::setup::restart::is_authored;
 

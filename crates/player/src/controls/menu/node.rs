@@ -3,12 +3,12 @@
 use super::{Choice, Effect, Menu, SLOW_US, Target, deliver_all, despite_tcp, words};
 use crate::player::Player;
 use consensus_engine::learning::challenge;
-use consensus_engine::protocol::{NodeId, TimerPurpose};
-use consensus_engine::scenario::{Action, Model, Verb};
-use consensus_engine::simulation::World;
 use consensus_narration::command::input::membership_change;
 use consensus_narration::command::reads::Reading;
 use consensus_narration::details::{Details, words as labels};
+use consensus_protocols::protocol::{NodeId, TimerPurpose};
+use consensus_simulation::scenario::{Action, Model, Verb};
+use consensus_simulation::simulation::World;
 use consensus_views::interventions;
 use consensus_views::network::{self, cuts};
 use consensus_views::state::run;

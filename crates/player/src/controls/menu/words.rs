@@ -1,6 +1,6 @@
 //! The labels of the menus that the side panels do not have.
 
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 
 pub const TIME_OUT: &str = "Time out now";
 pub const DELIVER_TO_IT: &str = "Deliver all to it";

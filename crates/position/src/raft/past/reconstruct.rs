@@ -13,7 +13,7 @@ use super::set::LogSet;
 use crate::position::{MAX_NODES, Term};
 use crate::raft::cluster::Cluster;
 use crate::raft::history::{Leadership, Log, common_prefix_len, last_term, last_term_and_index};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use std::collections::BTreeMap;
 
 /// The cost of replicating an entry in its own term.

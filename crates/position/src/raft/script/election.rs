@@ -11,8 +11,8 @@ use crate::error::ScriptError;
 use crate::player::MessageFilter;
 use crate::position::Term;
 use crate::raft::history::{Leadership, last_term_and_index};
-use consensus_engine::protocol::{NodeSet, majority};
-use consensus_engine::scenario::Count;
+use consensus_protocols::protocol::{NodeSet, majority};
+use consensus_simulation::scenario::Count;
 use std::cmp::Reverse;
 use std::ops::Range;
 

@@ -5,7 +5,7 @@ use super::simulation::Simulation;
 use crate::error::ScriptError;
 use crate::player::MessageFilter;
 use crate::position::Term;
-use consensus_engine::scenario::Count;
+use consensus_simulation::scenario::Count;
 use std::collections::BTreeSet;
 
 /// The number of script steps needed to spread a term through the RequestVotes of a failed election.

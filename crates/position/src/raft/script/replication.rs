@@ -5,8 +5,8 @@ use super::simulation::Simulation;
 use crate::error::ScriptError;
 use crate::player::{MessageFilter, node_id};
 use crate::raft::history::{Leadership, Log};
-use consensus_engine::protocol::NodeSet;
-use consensus_engine::scenario::Count;
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::scenario::Count;
 use std::collections::BTreeSet;
 
 /// The maximum number of heartbeats that a leader needs to resend lost entries.

@@ -6,7 +6,7 @@ use super::ending::Ending;
 use crate::player::{describe_renaming, node_id};
 use crate::position::Logs;
 use crate::raft::history::{Leadership, Log, common_prefix_len};
-use consensus_engine::english::{and, count, form, number};
+use consensus_simulation::english::{and, count, form, number};
 use std::collections::BTreeSet;
 
 /// The title of the run that reaches a position.

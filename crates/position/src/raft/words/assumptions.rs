@@ -2,7 +2,7 @@
 
 use super::Context;
 use crate::raft::cluster::ANY_TERM;
-use consensus_engine::english::{count, form};
+use consensus_simulation::english::{count, form};
 
 /// Describes the assumed protocol, cluster size and terms. For logs that can occur, it adds the assumptions about
 /// future events.

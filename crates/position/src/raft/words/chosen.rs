@@ -8,7 +8,7 @@
 use super::{Context, entries};
 use crate::answer::Finding;
 use crate::position::Term;
-use consensus_engine::english::{capitalized, form};
+use consensus_simulation::english::{capitalized, form};
 
 /// Describes which entries of `safe` are chosen, as far as the position shows it.
 pub fn describe_chosen(context: Context<'_>, safe: &[Term]) -> Finding {

@@ -10,8 +10,8 @@ use crate::position::Term;
 use crate::raft::cluster::{ANY_TERM, entries_before};
 use crate::raft::history::{Leadership, last_term, last_term_and_index};
 use crate::raft::non_voters::{Election, NonVoter, leader_lacks};
-use consensus_engine::english::{and, form, number, or};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::english::{and, form, number, or};
+use consensus_simulation::sorting::CompactSort;
 
 /// Explains an election in which too many nodes cannot have voted for the leader.
 pub fn lost_election(context: Context<'_>, election: &Election<'_>) -> Finding {

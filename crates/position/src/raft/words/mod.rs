@@ -21,7 +21,7 @@ use super::future::Future;
 use super::script::Script;
 use crate::answer::{Cell, Proof};
 use crate::position::{Logs, Term};
-use consensus_engine::english::{and, number};
+use consensus_simulation::english::{and, number};
 use std::ops::Range;
 
 /// The user's input together with the solver's view of it.

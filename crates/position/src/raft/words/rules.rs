@@ -6,7 +6,7 @@ use crate::answer::{Cell, Finding};
 use crate::position::Entry;
 use crate::raft::cluster::entries_before;
 use crate::raft::history::common_prefix_len;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 
 /// The maximum number of violations to report.
 const MAX_FINDINGS: usize = 6;

@@ -14,8 +14,8 @@ use crate::raft::cluster::ANY_TERM;
 use crate::raft::future::Future;
 use crate::raft::history::{Leadership, common_prefix_len, last_term_and_index};
 use crate::raft::safety::{Candidate, Leaders, safe_despite_unknown_logs};
-use consensus_engine::english::{and, capitalized, form};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::english::{and, capitalized, form};
+use consensus_simulation::sorting::CompactSort;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -5,8 +5,8 @@ use super::election::explain_more_up_to_date;
 use crate::answer::{Answer, Cell, Finding};
 use crate::raft::future::Future;
 use crate::raft::history::{Log, last_term_and_index};
-use consensus_engine::english::{capitalized, count, form, number};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::english::{capitalized, count, form, number};
+use consensus_simulation::sorting::CompactSort;
 use std::cmp::Reverse;
 
 const IS_DOWN: &str = "cannot vote or stand while it is down";

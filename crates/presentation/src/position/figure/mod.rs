@@ -19,7 +19,7 @@ pub mod words;
 
 pub use table::{term_colour, value_colour};
 
-use consensus_figures::figure::printing::Document;
+use consensus_figures::figure::Document;
 use consensus_figures::figure::slide::{self, Slide};
 use consensus_figures::figure::{sheet as frame, svg};
 use consensus_position::{Answer, Position};

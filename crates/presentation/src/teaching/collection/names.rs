@@ -5,8 +5,8 @@
 
 use super::{ItemError, Part};
 use consensus_engine::learning::deck::Run;
-use consensus_engine::scenario::json;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::scenario::json;
+use consensus_simulation::sorting::CompactSort;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use thiserror::Error;

@@ -3,7 +3,7 @@
 use consensus_engine::learning::Deck;
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, DocumentError, Lesson};
-use consensus_engine::scenario::{JsonError, Scenario, ScenarioError};
+use consensus_simulation::scenario::{JsonError, Scenario, ScenarioError};
 use consensus_workbench::{Exercise, ExerciseError};
 use serde_json::Value;
 use thiserror::Error;

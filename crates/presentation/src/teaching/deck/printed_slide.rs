@@ -6,9 +6,9 @@
 use crate::teaching::outline::words;
 use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::scenario::link;
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Moment, Request};
+use consensus_simulation::scenario::link;
 
 /// The printable content of a slide.
 #[derive(Default)]

@@ -1,8 +1,8 @@
 //! Reads the student IDs of a class from a plain list or a CSV table, so that each student can get different homework.
 
 use super::{Student, words};
-use consensus_engine::InputError;
 use consensus_engine::learning::class::{Role, Table, id_within};
+use consensus_simulation::input::InputError;
 use indexmap::IndexMap;
 
 /// A table of students, with one column selected as their IDs.

@@ -2,9 +2,9 @@
 
 use super::words;
 use crate::teaching::collection::LookupError;
-use consensus_engine::input::FileError;
 use consensus_engine::learning::{DocumentError, SolutionError};
-use consensus_engine::scenario::JsonError;
+use consensus_simulation::input::FileError;
+use consensus_simulation::scenario::JsonError;
 use thiserror::Error;
 
 /// Why a lecturer's homework file cannot be read.

@@ -12,7 +12,7 @@ use crate::teaching::collection::Part;
 use consensus_engine::learning::challenge::{SOLUTION_FIELDS, Solution};
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, grade};
-use consensus_engine::scenario::{Scenario, json};
+use consensus_simulation::scenario::{Scenario, json};
 use serde_json::{Map, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

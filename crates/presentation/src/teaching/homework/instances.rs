@@ -12,9 +12,9 @@ use super::{Student, words};
 use consensus_engine::evaluation::run_until;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, grade, solution};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Recording, Scenario, Scheduler, Step};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Recording, Scenario, Scheduler, Step};
 use std::ops::Range;
 use std::rc::Rc;
 

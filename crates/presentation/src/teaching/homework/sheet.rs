@@ -5,8 +5,8 @@ use super::Student;
 use crate::teaching::practice::{Kind, Question};
 use consensus_engine::learning::DocumentError;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::scenario::link::{self, Found};
-use consensus_engine::simulation::Random;
+use consensus_simulation::scenario::link::{self, Found};
+use consensus_simulation::simulation::Random;
 use serde_json::{Value, json};
 use std::rc::Rc;
 

@@ -5,10 +5,10 @@
 
 use super::{Sheet, SourceError};
 use crate::teaching::collection::{Find, Name, Part, Shipped, gather, names};
-use consensus_engine::input::{self, InputError};
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Document};
-use consensus_engine::scenario::{bounds, json};
+use consensus_simulation::input::{self, InputError};
+use consensus_simulation::scenario::{bounds, json};
 use serde_json::Value;
 use std::rc::Rc;
 

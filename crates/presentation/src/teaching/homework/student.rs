@@ -1,7 +1,7 @@
 //! Validates and normalizes student IDs, so that different spellings of one ID get the same homework.
 
 use super::StudentIdError;
-use consensus_engine::fingerprint::scramble;
+use consensus_protocols::fingerprint::scramble;
 
 /// The maximum length of an ID, in characters.
 const MAX_ID_CHARS: usize = 100;

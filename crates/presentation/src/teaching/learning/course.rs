@@ -10,9 +10,9 @@ use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::grade;
 use consensus_engine::learning::lesson::{Answer, Answers, Exercise, Feedback, LessonStep, Question};
 use consensus_engine::learning::{Challenge, Grade, Lesson};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Condition, Recording};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::{Condition, Recording};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 

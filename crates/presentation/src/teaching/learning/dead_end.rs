@@ -10,10 +10,10 @@ use consensus_engine::evaluation::{Evaluation, actual, holds};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::challenge::{Limits, Solution, verb};
 use consensus_engine::learning::lesson::Exercise;
-use consensus_engine::protocol::{NodeId, NodeRole, Value};
-use consensus_engine::scenario::condition::{List, Quantity, Time, Which};
-use consensus_engine::scenario::{Action, Condition};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeRole, Value};
+use consensus_simulation::scenario::condition::{List, Quantity, Time, Which};
+use consensus_simulation::scenario::{Action, Condition};
+use consensus_simulation::simulation::World;
 use consensus_views::state::names::name_value;
 
 impl Activity {

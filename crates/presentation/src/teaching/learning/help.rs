@@ -6,9 +6,9 @@ use consensus_engine::learning::SolutionError;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::help::Help;
 use consensus_engine::learning::lesson::Exercise;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Action, Count, FOLLOWER, LEADER, Pattern, Scenario, Verb};
 use consensus_engine::session::Session;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::{Action, Count, FOLLOWER, LEADER, Pattern, Scenario, Verb};
 use consensus_views::{english, interventions};
 
 pub use super::course::Helped;

@@ -2,9 +2,9 @@
 
 use super::words;
 use consensus_engine::evaluation::Intervals;
-use consensus_engine::scenario::Condition;
-use consensus_engine::scenario::condition::Time;
 use consensus_player::player::Player;
+use consensus_simulation::scenario::Condition;
+use consensus_simulation::scenario::condition::Time;
 
 /// The label and the progress bar for one timed part of a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]

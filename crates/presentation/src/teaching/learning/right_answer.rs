@@ -2,8 +2,8 @@
 
 use super::words;
 use consensus_engine::learning::lesson::{Answer, Answers, Question};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::World;
 
 /// All right answers to a question.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
-//! Derives from a lesson what its pages show besides the author's text. This module is internal to the playground.
+//! Derives from a lesson what its pages show besides the author's text.
 
-use consensus_engine::erased::AnyProtocol;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::{Exercise, LessonStep};
 use consensus_player::player::Player;
 use consensus_player::view::View;
+use consensus_protocols::erased::AnyProtocol;
 use consensus_stage::detail::Detail;
 use consensus_stage::topics::{NAMES, Topics};
 use consensus_views::protocols;

@@ -2,8 +2,8 @@
 //!
 //! Step and task indexes are zero-based, and times are in microseconds.
 
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::condition_words::duration;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::condition_words::duration;
 use consensus_views::english::count;
 use consensus_views::english::{joined, number, seconds, short_seconds, upper};
 

@@ -9,9 +9,9 @@ use super::layout::Layout;
 use super::roster::Roster;
 use super::{Class, words};
 use crate::teaching::homework::{Assignment, Sheet, Student, student_of};
-use consensus_engine::InputError;
 use consensus_engine::learning::class::{Role, Table, bounds};
-use consensus_engine::scenario::link::{self, Found};
+use consensus_simulation::input::InputError;
+use consensus_simulation::scenario::link::{self, Found};
 use indexmap::IndexSet;
 
 /// The maximum number of rows, evenly spaced, whose links are decoded to find the ID column.

@@ -1,7 +1,7 @@
 //! The errors of selecting an assignment and of grading a single submission.
 
 use super::words;
-use consensus_engine::scenario::RecordingError;
+use consensus_simulation::scenario::RecordingError;
 use thiserror::Error;
 
 /// Why no assignment can be selected from a homework file.

@@ -8,7 +8,7 @@ use crate::teaching::homework::{Assignment, Instances, Sheet, Student, instance,
 use consensus_engine::learning::class::{self, Flag, Mark, Score, Status};
 use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Grade, Reason};
-use consensus_engine::scenario::link::{self, Found};
+use consensus_simulation::scenario::link::{self, Found};
 
 /// A callback that grades the claim that the challenge is impossible. It may run the model checker.
 pub type JudgeClaim<'a> = &'a mut dyn FnMut() -> Result<Grade, String>;

@@ -12,7 +12,7 @@ use super::roster::Roster;
 use super::{columns, words};
 use crate::teaching::homework::{Assignment, Student, id_key};
 use consensus_engine::learning::class::{self, Flag, Mark, Row, Status, Table};
-use consensus_engine::scenario::{Recording, link};
+use consensus_simulation::scenario::{Recording, link};
 use indexmap::IndexMap;
 
 /// Row indexes, grouped by a key that the rows share.

@@ -61,7 +61,7 @@ use consensus_engine::learning::Challenge;
 use consensus_engine::learning::Stamp;
 use consensus_engine::learning::class::{Table, likely_challenges, named_challenge};
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::scenario::link::{self, Found};
+use consensus_simulation::scenario::link::{self, Found};
 use std::rc::Rc;
 
 /// The maximum number of links that are decoded to infer the assignment.

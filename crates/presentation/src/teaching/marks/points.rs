@@ -2,8 +2,8 @@
 //! locales.
 
 use super::words;
-use consensus_engine::InputError;
 use consensus_engine::learning::class::{Flag, Mark, Status};
+use consensus_simulation::input::InputError;
 use std::fmt;
 
 /// The number of points, in hundredths.

@@ -2,8 +2,8 @@
 //! table, CSV or JSON.
 
 use super::{report, terminal};
-use consensus_engine::InputError;
 use consensus_engine::learning::class::{self, Status, Table};
+use consensus_simulation::input::InputError;
 use consensus_workbench::submission::Submission;
 use consensus_workbench::{Exercise, Trial, TrialOptions, Verdict};
 use serde_json::{Value, json};

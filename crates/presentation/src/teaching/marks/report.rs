@@ -8,13 +8,13 @@ use super::marker::Marker;
 use super::marking::Marking;
 use super::{AssignmentError, Class, GradeError, columns, words};
 use crate::teaching::homework::{Assignment, Instances, Sheet, Source, Student, instance};
-use consensus_engine::InputError;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::Claim;
 use consensus_engine::learning::class::{CLAIM, Mark, Role, Row, Table};
 use consensus_engine::learning::grade::{Grade, grade, grade_claim};
 use consensus_engine::learning::{Challenge, ClaimError, SolutionError};
-use consensus_engine::scenario::{Recording, link};
+use consensus_simulation::input::InputError;
+use consensus_simulation::scenario::{Recording, link};
 use serde_json::{Value, json};
 
 /// Selects an assignment from `source`: the one with this `id`, the only one, or the one that most links in `table`

@@ -6,7 +6,7 @@
 use super::id_matching::{Closeness, closeness, keys, same_id};
 use crate::teaching::homework::Student;
 use consensus_engine::learning::class::{Mark, Row, Status, Table};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use indexmap::IndexMap;
 
 /// Substrings that mark a heading as that of an ID rather than a name or a group. The word "ID" is checked separately.

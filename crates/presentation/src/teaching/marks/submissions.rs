@@ -6,8 +6,8 @@ use super::status::{self, RowStatus, State, cell, contains_keyword};
 use super::time::{self, Notation, Readings, Time};
 use super::{SAMPLE_LINKS, challenge_title, words};
 use crate::teaching::homework::Sheet;
-use consensus_engine::InputError;
 use consensus_engine::learning::class::{Flag, Mark, Role, Row, Status, Table, named_challenge};
+use consensus_simulation::input::InputError;
 
 // The keywords in these lists are separated by `|`.
 

@@ -4,8 +4,8 @@
 use super::roster::best_status_per_student;
 use super::words;
 use crate::teaching::homework::Assignment;
-use consensus_engine::english::printable;
 use consensus_engine::learning::class::{Mark, Status, Table, escape_formulas};
+use consensus_simulation::english::printable;
 
 /// Returns the width that a column needs for its heading and all its cells.
 pub(super) fn width<'a>(heading: &str, cells: impl Iterator<Item = &'a str>) -> usize {

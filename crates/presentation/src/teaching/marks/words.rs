@@ -6,7 +6,7 @@
 
 use super::roster::best_status_per_student;
 use consensus_engine::learning::class::{Flag, Mark, Role, Score, Status, Table};
-use consensus_engine::scenario::Scenario;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::english::{joined, upper};
 use std::fmt::Display;
 
@@ -55,7 +55,7 @@ const MAX_LISTED_NAMES: usize = 3;
 
 /// Formats a number with a singular or plural noun, such as "2 rows".
 fn count(number: usize, noun: &str) -> String {
-    consensus_engine::english::pluralize(number as u64, noun)
+    consensus_simulation::english::pluralize(number as u64, noun)
 }
 
 fn quoted(titles: &[&str]) -> String {

@@ -17,8 +17,8 @@ pub use super::points::Points;
 
 use super::resubmission::Resubmission;
 use super::words;
-use consensus_engine::InputError;
 use consensus_engine::learning::class::{Flag, Mark, Status};
+use consensus_simulation::input::InputError;
 use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -6,7 +6,7 @@ use crate::teaching::authoring::{Draft, Kind};
 use crate::teaching::authoring::{Fields, Header, SetFile};
 use crate::teaching::collection::{Name, Part};
 use consensus_engine::learning::deck::Run;
-use consensus_engine::scenario::{library, link};
+use consensus_simulation::scenario::{library, link};
 use serde_json::Value;
 
 /// An item that ships with the playground, as the course editor lists it.

@@ -4,7 +4,7 @@ use super::words;
 use crate::teaching::collection::ItemError;
 use crate::teaching::homework::{HandoutError, SourceError};
 use consensus_engine::learning::{DocumentError, LessonError};
-use consensus_engine::scenario::JsonError;
+use consensus_simulation::scenario::JsonError;
 use thiserror::Error;
 
 /// Why a course cannot be opened, extended or saved.

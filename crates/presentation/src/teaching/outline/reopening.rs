@@ -9,7 +9,7 @@ use crate::teaching::authoring::{Draft, Kind};
 use crate::teaching::authoring::{Fields, Header};
 use crate::teaching::collection::Part;
 use consensus_engine::learning::Collection;
-use consensus_engine::scenario::{json, link};
+use consensus_simulation::scenario::{json, link};
 use serde_json::Value;
 
 /// Parses a course file, or wraps a file with a single item in a new course. Fails if it is invalid.

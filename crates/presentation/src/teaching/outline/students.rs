@@ -8,7 +8,7 @@ use crate::teaching::authoring::{Fields, Header};
 use crate::teaching::collection::Part;
 use crate::teaching::homework::{self, Handout, Source, Student};
 use consensus_engine::learning::{Collection, DocumentError, Lesson};
-use consensus_engine::scenario::json;
+use consensus_simulation::scenario::json;
 use serde_json::Value;
 
 /// The students' copy of a course or of a single item. Items that ship with the playground remain references by name.

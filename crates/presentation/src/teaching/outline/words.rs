@@ -4,8 +4,8 @@
 
 use crate::teaching::collection::Part;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::scenario::link;
 use consensus_narration::moment::first_sentence;
+use consensus_simulation::scenario::link;
 use consensus_views::english::count;
 
 // The front page.

@@ -10,10 +10,10 @@ use super::question::{Cell, Posed, Question, Row, Table, labels};
 use super::run::{self, NODES, QUORUM, Run};
 use super::{Kind, find_question};
 use crate::teaching::topics;
-use consensus_engine::protocol::{NodeId, Protocol, Value};
-use consensus_engine::protocols::ben_or::BenOr;
-use consensus_engine::protocols::ben_or::message::BenOrMessage::{self, Proposal, Report};
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{NodeId, Protocol, Value};
+use consensus_protocols::protocols::ben_or::BenOr;
+use consensus_protocols::protocols::ben_or::message::BenOrMessage::{self, Proposal, Report};
+use consensus_simulation::simulation::Random;
 use consensus_views::english::{number, upper};
 use serde_json::json;
 

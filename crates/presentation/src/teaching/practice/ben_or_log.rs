@@ -11,10 +11,10 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels};
 use super::run::{self, Run};
 use super::{Kind, find_question};
 use crate::teaching::topics;
-use consensus_engine::english;
-use consensus_engine::protocol::{NodeId, Protocol};
-use consensus_engine::protocols::ben_or_log::{BenOrLog, Message, Step};
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{NodeId, Protocol};
+use consensus_protocols::protocols::ben_or_log::{BenOrLog, Message, Step};
+use consensus_simulation::english;
+use consensus_simulation::simulation::Random;
 use serde_json::json;
 
 pub const ROUND: Kind = Kind {

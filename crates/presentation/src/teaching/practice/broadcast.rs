@@ -10,13 +10,13 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels};
 use super::run::{self, Run};
 use super::{Kind, find_question, positions, words};
 use crate::teaching::topics;
-use consensus_engine::protocol::{Command, NodeId, Protocol};
-use consensus_engine::protocols::causal::{CausalOrder, Vector};
-use consensus_engine::protocols::dissemination::{Broadcast, DeliveryRule, Envelope, Message};
-use consensus_engine::protocols::fifo::FifoOrder;
-use consensus_engine::simulation::{Random, letters};
-use consensus_engine::sorting::CompactSort;
 use consensus_position::{Event, Position};
+use consensus_protocols::protocol::{Command, NodeId, Protocol};
+use consensus_protocols::protocols::causal::{CausalOrder, Vector};
+use consensus_protocols::protocols::dissemination::{Broadcast, DeliveryRule, Envelope, Message};
+use consensus_protocols::protocols::fifo::FifoOrder;
+use consensus_simulation::simulation::{Random, letters};
+use consensus_simulation::sorting::CompactSort;
 use serde_json::json;
 
 pub const FIFO: Kind = Kind {

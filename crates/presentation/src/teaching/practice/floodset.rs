@@ -4,12 +4,12 @@
 use super::question::{Cell, Question, Row, Table, indexes_where, labels};
 use super::{Kind, find_question, run};
 use crate::teaching::topics;
-use consensus_engine::english;
-use consensus_engine::protocol::{Datum, NodeId, Protocol};
-use consensus_engine::protocols::floodset::FloodSet;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, Random};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{Datum, NodeId, Protocol};
+use consensus_protocols::protocols::floodset::FloodSet;
+use consensus_simulation::english;
+use consensus_simulation::simulation::{EventKind, Random};
+use consensus_simulation::sorting::CompactSort;
 use serde_json::{Value, json};
 
 pub const ROUND: Kind = Kind {

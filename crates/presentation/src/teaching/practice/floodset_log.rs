@@ -8,11 +8,11 @@ use super::moment::{log_entries, nodes};
 use super::question::{Question, Row, Table, indexes_where, labels};
 use super::{Kind, find_question};
 use crate::teaching::topics;
-use consensus_engine::english;
-use consensus_engine::protocol::{NodeId, Protocol};
-use consensus_engine::protocols::floodset_log::FloodSetLog;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{NodeId, Protocol};
+use consensus_protocols::protocols::floodset_log::FloodSetLog;
+use consensus_simulation::english;
+use consensus_simulation::simulation::Random;
 use serde_json::json;
 
 pub const EPOCH: Kind = Kind {

@@ -4,13 +4,13 @@
 use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique, yes_or_no};
 use super::{Kind, find_question, positions, run, words};
 use crate::teaching::topics;
-use consensus_engine::english;
-use consensus_engine::properties::linearizable::{self, Witness};
-use consensus_engine::properties::{Action, Name, Reply, Status};
-use consensus_engine::protocol::{Command, NodeId};
-use consensus_engine::report;
-use consensus_engine::simulation::{ClientOperation, Random, World, letters};
 use consensus_position::Event;
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::english;
+use consensus_simulation::properties::linearizable::{self, Witness};
+use consensus_simulation::properties::{Action, Name, Reply, Status};
+use consensus_simulation::report;
+use consensus_simulation::simulation::{ClientOperation, Random, World, letters};
 use serde_json::json;
 
 pub const ORDERS: Kind = Kind {

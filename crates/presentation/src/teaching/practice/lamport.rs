@@ -10,11 +10,11 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, 
 use super::run::{self, Run};
 use super::{Kind, find_question, words};
 use crate::teaching::topics;
-use consensus_engine::english;
-use consensus_engine::protocol::{Command, NodeId, Protocol};
-use consensus_engine::protocols::lamport::{Lamport, Message};
-use consensus_engine::simulation::{Random, letters};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{Command, NodeId, Protocol};
+use consensus_protocols::protocols::lamport::{Lamport, Message};
+use consensus_simulation::english;
+use consensus_simulation::simulation::{Random, letters};
+use consensus_simulation::sorting::CompactSort;
 use serde_json::json;
 
 pub const DELIVER: Kind = Kind {

@@ -10,12 +10,12 @@ use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, 
 use super::run::{self, NODES, QUORUM, Run};
 use super::{Kind, find_question};
 use crate::teaching::topics;
-use consensus_engine::protocol::{Command, Inspect, LogEntry, NodeId, Protocol};
-use consensus_engine::protocols::multi_paxos::{Ballot, MultiPaxos, MultiPaxosMessage};
-use consensus_engine::protocols::vr::{Vr, VrMessage};
-use consensus_engine::protocols::zab::{Body, Txns, Zab, ZabMessage};
-use consensus_engine::simulation::Random;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{Command, Inspect, LogEntry, NodeId, Protocol};
+use consensus_protocols::protocols::multi_paxos::{Ballot, MultiPaxos, MultiPaxosMessage};
+use consensus_protocols::protocols::vr::{Vr, VrMessage};
+use consensus_protocols::protocols::zab::{Body, Txns, Zab, ZabMessage};
+use consensus_simulation::simulation::Random;
+use consensus_simulation::sorting::CompactSort;
 use serde_json::{Value, json};
 
 pub const MULTI_PAXOS: Kind = Kind {

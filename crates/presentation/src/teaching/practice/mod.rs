@@ -31,7 +31,7 @@ pub mod words;
 pub use question::{Cell, Mistake, Question, Row, Table};
 
 use crate::teaching::topics::{TOPICS, Topic};
-use consensus_engine::simulation::Random;
+use consensus_simulation::simulation::Random;
 
 pub use question::Posed;
 

@@ -4,12 +4,12 @@
 //! the version of the protocol: "correct", or one with a deliberate bug.
 
 use super::question::Cell;
-use consensus_engine::erased::cluster::{Member, Nodes};
-use consensus_engine::protocol::{
+use consensus_protocols::erased::cluster::{Member, Nodes};
+use consensus_protocols::protocol::{
     Chooser, Command, Context, Effect, Inspect, LogEntry, Messages, NodeId, NodeSet, Setup, Wait, Writes,
 };
-use consensus_engine::simulation::World;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::simulation::World;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::english::NO_OP;
 
 /// The maximum number of log entries that a question shows, so that its table fits on a phone.

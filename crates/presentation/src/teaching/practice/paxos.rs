@@ -15,11 +15,11 @@ use super::moment::Moment;
 use super::positions;
 use super::question::{Cell, Posed, Row, Table, indexes_where};
 use super::run::{self, NODES, Run};
-use consensus_engine::protocols::paxos::Paxos;
-use consensus_engine::protocols::paxos::message::PaxosMessage;
-use consensus_engine::protocols::paxos::stable::Proposal;
-use consensus_engine::simulation::Random;
 use consensus_position::AcceptorState;
+use consensus_protocols::protocols::paxos::Paxos;
+use consensus_protocols::protocols::paxos::message::PaxosMessage;
+use consensus_protocols::protocols::paxos::stable::Proposal;
+use consensus_simulation::simulation::Random;
 use serde_json::json;
 
 /// Simulates competing proposers until `question_at` accepts an arrival of one of `message_kinds`.

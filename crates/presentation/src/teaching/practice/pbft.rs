@@ -10,9 +10,9 @@ use super::question::{Cell, Posed, Question, Row, Table, labels};
 use super::run::{self, Run};
 use super::{Kind, find_question};
 use crate::teaching::topics;
-use consensus_engine::protocol::{Command, NodeId, Protocol, liars};
-use consensus_engine::protocols::pbft::{Message, Pbft, Phase};
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{Command, NodeId, Protocol, liars};
+use consensus_protocols::protocols::pbft::{Message, Pbft, Phase};
+use consensus_simulation::simulation::Random;
 use serde_json::json;
 
 pub const VOTES: Kind = Kind {

@@ -3,11 +3,11 @@
 //!
 //! `rows` always has one item for each node, in order. `None` means that the question does not show that node's state.
 
-use consensus_engine::protocol::{LogEntry, NodeId};
 use consensus_position::{
     Acceptor, AcceptorState, Acceptors, Ballot, Diagram, Entry, Event, Logs, MAX_TERM, Position, Process, Promised,
     Proposal, Server, Term,
 };
+use consensus_protocols::protocol::{LogEntry, NodeId};
 
 /// Pairs each row with the name of its node: `n0`, `n1` and so on.
 fn with_node_names<T>(rows: impl Iterator<Item = T>) -> impl Iterator<Item = (String, T)> {

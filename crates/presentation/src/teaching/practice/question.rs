@@ -1,10 +1,10 @@
 //! The data of a multiple-choice practice question (its text, table, choices and answer), and helpers to build one.
 
-use consensus_engine::protocol::Variant;
-use consensus_engine::scenario::Recording;
 use consensus_engine::session::Explanation;
-use consensus_engine::sorting::CompactSort;
 use consensus_position::Position;
+use consensus_protocols::protocol::Variant;
+use consensus_simulation::scenario::Recording;
+use consensus_simulation::sorting::CompactSort;
 
 /// A question with its answer.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -3,8 +3,8 @@
 use super::question::{Cell, Question, Row, Table, indexes_where, labels};
 use super::{Kind, find_question, run};
 use crate::teaching::topics;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::Random;
 use consensus_views::english::number;
 use serde_json::{Value, json};
 

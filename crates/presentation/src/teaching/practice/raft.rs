@@ -19,10 +19,10 @@ use super::moment::Moment;
 use super::question::Posed;
 use super::run::{self, NODES, Run};
 use super::{find_question, positions};
-use consensus_engine::protocol::{LogEntry, NodeId};
-use consensus_engine::protocols::raft::{Raft, RaftMessage};
-use consensus_engine::simulation::Random;
 use consensus_position::Position;
+use consensus_protocols::protocol::{LogEntry, NodeId};
+use consensus_protocols::protocols::raft::{Raft, RaftMessage};
+use consensus_simulation::simulation::Random;
 use serde_json::json;
 
 /// Picks one of `cases`, and simulates leader changes until `question_at` accepts an arrival of one of `message_kinds`.

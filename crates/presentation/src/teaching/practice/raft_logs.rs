@@ -7,14 +7,14 @@
 use super::question::{Cell, Mistake, Posed, Question, Row, Table, labels, yes_or_no};
 use super::{Kind, find_question, positions};
 use crate::teaching::topics;
-use consensus_engine::protocol::{NodeId, Protocol};
-use consensus_engine::protocols::raft::Raft;
-use consensus_engine::scenario::{Recording, Scenario};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::Random;
 use consensus_narration::moment;
 use consensus_position::raft::history::{Log, common_prefix_len, last_term_and_index};
 use consensus_position::{Effort, Facts, Finding, Leader, Logs, Position, Run, Term, answer};
+use consensus_protocols::protocol::{NodeId, Protocol};
+use consensus_protocols::protocols::raft::Raft;
+use consensus_simulation::scenario::{Recording, Scenario};
+use consensus_simulation::simulation::Random;
 
 pub const POSSIBLE: Kind = Kind {
     id: "raft-possible",

@@ -3,10 +3,10 @@
 
 use super::moment::{Arrival, Moment, nodes};
 use super::question::Posed;
-use consensus_engine::protocol::{Inspect, Message, NodeId, NodeSet, Problem};
-use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::{Explanation, Session};
-use consensus_engine::simulation::{EventKind, Random, World, letters};
+use consensus_protocols::protocol::{Inspect, Message, NodeId, NodeSet, Problem};
+use consensus_simulation::scenario::{Action, Scenario, Verb};
+use consensus_simulation::simulation::{EventKind, Random, World, letters};
 use serde_json::{Value, json};
 use std::ops::ControlFlow::{self, Continue};
 

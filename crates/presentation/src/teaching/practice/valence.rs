@@ -4,12 +4,12 @@
 use super::question::{Cell, Posed, Question, Row, Table, labels, sorted_unique};
 use super::{Kind, find_question, positions, run};
 use crate::teaching::topics;
-use consensus_engine::english;
 use consensus_engine::evaluation::holds;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Condition;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Random, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::english;
+use consensus_simulation::scenario::Condition;
+use consensus_simulation::simulation::{Random, World};
 use serde_json::json;
 
 pub const VALENCE: Kind = Kind {

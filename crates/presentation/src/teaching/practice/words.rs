@@ -1,8 +1,8 @@
 //! The labels and messages of the practice screen. The text of each question is in the module that generates it.
 
 use super::{Mistake, Question};
-use consensus_engine::english;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::english;
 
 pub const PRACTICE: &str = "Practice";
 pub const TITLE: &str = "Practice: be the node";

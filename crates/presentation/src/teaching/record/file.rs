@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 impl Record {
     /// Parses a record from the browser's storage or from a progress file. Malformed elements are skipped.
     pub fn from_json(text: &str) -> Record {
-        let json = consensus_engine::scenario::json::parse(text.as_bytes()).unwrap_or_default();
+        let json = consensus_simulation::scenario::json::parse(text.as_bytes()).unwrap_or_default();
         let elements = |field: &str| json[field].as_array().into_iter().flatten();
         let mut record = Record::default();
         for id in elements("lessons").filter_map(Value::as_str) {

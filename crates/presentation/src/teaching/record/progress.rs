@@ -9,7 +9,7 @@ use crate::teaching::practice::KINDS;
 use crate::teaching::practice::Posed;
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use std::rc::Rc;
 
 /// Limits the passed pages that are inferred from a stored page number, which could be arbitrarily large.

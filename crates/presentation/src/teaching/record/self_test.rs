@@ -6,8 +6,8 @@ use crate::teaching::practice::{Kind, Question};
 use crate::teaching::practice::{Posed, pose};
 use crate::teaching::topics::{TOPICS, Topic};
 use consensus_engine::learning::Lesson;
-use consensus_engine::simulation::Random;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::simulation::Random;
+use consensus_simulation::sorting::CompactSort;
 use std::rc::Rc;
 
 /// The number of questions in a test.

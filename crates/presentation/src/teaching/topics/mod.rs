@@ -4,8 +4,8 @@ mod shipped;
 pub mod words;
 
 use consensus_engine::learning::Challenge;
-use consensus_engine::protocol::{Problem, SettingValue, liars};
-use consensus_engine::scenario::{Scenario, Scheduler, library};
+use consensus_protocols::protocol::{Problem, SettingValue, liars};
+use consensus_simulation::scenario::{Scenario, Scheduler, library};
 
 /// A subject of the course, such as quorums or leader election.
 #[derive(Debug, PartialEq, Eq)]

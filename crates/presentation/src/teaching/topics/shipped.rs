@@ -94,7 +94,7 @@ fn matches(pattern: &str, name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
+    use consensus_simulation::scenario::library;
 
     #[test]
     fn the_tables_name_only_what_is_shipped() {

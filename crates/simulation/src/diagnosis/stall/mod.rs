@@ -1,4 +1,4 @@
-//! Explains a stall by experiment. This module is internal, and can change in any release.
+//! Explains a stall by experiment.
 //!
 //! 1. `trial` continues a copy of the run without its future faults and repairs, and `finding` judges the outcome.
 //! 2. `search` removes `faults` from further copies, to find the smallest [`Repair`]s.

@@ -23,7 +23,7 @@ use super::gutter::{BEAT_MARGIN, ClientPath, Gutter};
 use super::lanes::Lane;
 use crate::signs::{Glyph, Sign};
 use crate::traffic::{DETAILED, Link, Moving, Traffic, Trouble};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::{Point, Rect};
 use labels::Labeller;
 use mark::sign_size;

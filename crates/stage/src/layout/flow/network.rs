@@ -6,7 +6,7 @@ use crate::layout::gutter::Gutter;
 use crate::layout::lanes::Lanes;
 use crate::signs::{Glyph, Sign};
 use crate::traffic::{Moving, Traffic, Trouble};
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::{Point, Rect};
 use std::collections::BTreeMap;
 

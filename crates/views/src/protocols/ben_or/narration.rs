@@ -5,7 +5,7 @@
 //! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::narration::*;
-use consensus_engine::protocols::ben_or::pseudocode as rule;
+use consensus_protocols::protocols::ben_or::pseudocode as rule;
 
 const LOCAL_COIN_STEP: RuleUsage = RuleUsage::Estimate("{from} toss{es} a coin");
 const SHARED_COIN_STEP: RuleUsage = RuleUsage::Estimate("the shared coin shows {0}");
@@ -34,33 +34,33 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        narrated(
+        told(
             rule::ADOPT,
             RuleUsage::Estimate("{from} adopt{s} {0}"),
             "{from} know{s} that {1} proposed {0}. That is too few for a decision, but another node may have decided \
              {0}. So {it} take{s} {0} into the next round, and toss{es} no coin.",
         ),
-        narrated(
+        told(
             rule::NOT_ADOPTED,
             LOCAL_COIN_STEP,
             "{from} {has} seen {0} among the proposals, and should adopt it. Without that rule, a coin chooses \
              instead.",
         ),
-        narrated(
+        told(
             rule::JOIN,
             RuleUsage::Estimate("{from} skip{s} to round {1}"),
             "{from} {is} behind when a report of round {1} arrives. So {each} joins that round with the value of the \
              report. That rule is not in the paper.",
         ),
-        narrated(rule::GLOBAL_COIN, SHARED_COIN_STEP, SHARED_COIN_TEXT),
-        narrated(rule::TOSS_SHARED, SHARED_COIN_STEP, SHARED_COIN_TEXT),
-        narrated(
+        told(rule::GLOBAL_COIN, SHARED_COIN_STEP, SHARED_COIN_TEXT),
+        told(rule::TOSS_SHARED, SHARED_COIN_STEP, SHARED_COIN_TEXT),
+        told(
             rule::TOSS,
             LOCAL_COIN_STEP,
             "{from} {has} seen no value among the proposals. So {each} tosses a coin of its own for the next round.",
         ),
-        narrated(rule::DECIDE, RuleUsage::Delivery, "{it} {has} received proposals for that value from {1}"),
-        narrated(rule::LEARN, RuleUsage::Delivery, "{1} has told {them} the decision"),
+        told(rule::DECIDE, RuleUsage::Delivery, "{it} {has} received proposals for that value from {1}"),
+        told(rule::LEARN, RuleUsage::Delivery, "{1} has told {them} the decision"),
     ],
     coin_rounds: Some(CoinRounds {
         counts: &[rule::COUNT_REPORT.0, rule::COUNT_PROPOSAL.0, rule::LEARN.0],

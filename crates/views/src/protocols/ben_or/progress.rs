@@ -3,8 +3,8 @@
 //! The page draws a row of boxes (*seats*), one per sender, and fills a box when that sender's message arrives.
 
 use crate::protocols::work::{OpenWork, Tally, Work};
-use consensus_engine::protocol::{NodeId, Wait};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, Wait};
+use consensus_simulation::simulation::World;
 
 const LEGEND: &str =
     "Each box stands for a node, and fills when its report or proposal arrives. A node goes on with n − f of them.";

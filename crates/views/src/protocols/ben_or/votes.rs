@@ -6,10 +6,10 @@ use crate::colour::Label;
 use crate::perspective::Perspective;
 use crate::protocols::past::{NodeState, Past};
 use crate::state::cluster::Cluster;
-use consensus_engine::protocol::{Message, NodeId, Value};
-use consensus_engine::protocols::ben_or::message::BenOrMessage;
-use consensus_engine::protocols::ben_or::variant::{Broken, VARIANTS};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Message, NodeId, Value};
+use consensus_protocols::protocols::ben_or::message::BenOrMessage;
+use consensus_protocols::protocols::ben_or::variant::{Broken, VARIANTS};
+use consensus_simulation::simulation::World;
 use indexmap::IndexMap;
 
 /// The variables of a node that are recorded, by their names in the protocol.
@@ -179,8 +179,8 @@ fn reason_for_estimate(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::library;
 
     #[test]
     fn coins_are_tossed_until_one_side_wins() {

@@ -6,9 +6,9 @@
 use crate::english::count;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_engine::protocol::Datum;
-use consensus_engine::protocols::ben_or::BenOr;
-use consensus_engine::protocols::ben_or::message::BenOrMessage;
+use consensus_protocols::protocol::Datum;
+use consensus_protocols::protocols::ben_or::BenOr;
+use consensus_protocols::protocols::ben_or::message::BenOrMessage;
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {

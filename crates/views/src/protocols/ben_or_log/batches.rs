@@ -9,10 +9,10 @@ use crate::protocols::facts::state_of;
 use crate::protocols::logs::EntryStyle;
 use crate::protocols::work::{Chip, OpenWork, Tally, Work};
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, Wait};
-use consensus_engine::protocols::ben_or_log::{BenOrLog, Standing};
-use consensus_engine::simulation::World;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, Wait};
+use consensus_protocols::protocols::ben_or_log::{BenOrLog, Standing};
+use consensus_simulation::simulation::World;
+use consensus_simulation::sorting::CompactSort;
 
 const TITLE: &str = "Batches of the open epoch";
 const FIGURE_LEGEND: &str = "After the line come the batches with commands, and the node’s vote on each: in, out, or \

@@ -7,8 +7,8 @@
 
 use crate::protocols::label::{Labelled, listed};
 use crate::protocols::narration::*;
-use consensus_engine::protocol::FieldValue;
-use consensus_engine::protocols::ben_or_log::pseudocode as rule;
+use consensus_protocols::protocol::FieldValue;
+use consensus_protocols::protocols::ben_or_log::pseudocode as rule;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[
@@ -39,7 +39,7 @@ pub const NARRATION: Narration = Narration {
             ),
         ),
     ],
-    reasons: &[narrated(
+    reasons: &[told(
         rule::TOSS,
         RuleUsage::Beat("{from} toss{es} a coin"),
         "{from} {has} seen no proposal on the batch of {0}. So a coin chooses {its} vote on it for the next round.",

@@ -6,8 +6,8 @@
 use crate::english::nodes;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_engine::protocol::{Datum, NodeSet};
-use consensus_engine::protocols::ben_or_log::{BenOrLog, Message, Step};
+use consensus_protocols::protocol::{Datum, NodeSet};
+use consensus_protocols::protocols::ben_or_log::{BenOrLog, Message, Step};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {

@@ -1,7 +1,7 @@
 //! Compares the orders in which nodes have delivered broadcast messages, to show whether they agree on a total order.
 
 use crate::colour::Label;
-use consensus_engine::protocol::{Command, NodeId};
+use consensus_protocols::protocol::{Command, NodeId};
 use indexmap::IndexSet;
 
 /// Two messages that two nodes have delivered in opposite orders.

@@ -1,12 +1,11 @@
-//! Finds the pair of deliveries that shows which order a broadcast does not keep. This module is internal to the
-//! playground.
+//! Finds the pair of deliveries that shows which order a broadcast does not keep.
 
 use crate::colour;
 use crate::state::run;
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::properties::{Assumption, Name};
-use consensus_engine::protocol::{Command, NodeId, Problem};
-use consensus_engine::simulation::World;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocol::{Command, NodeId, Problem};
+use consensus_simulation::properties::{Assumption, Name};
+use consensus_simulation::simulation::World;
 use indexmap::IndexMap;
 
 /// The number of each node's first deliveries that are searched.

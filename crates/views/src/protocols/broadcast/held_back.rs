@@ -5,27 +5,27 @@ use crate::colour::Names;
 use crate::english::{self, joined};
 use crate::protocols::facts::state_of;
 use crate::state::deliveries::delivery;
-use consensus_engine::erased::cluster::Nodes;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Wait};
-use consensus_engine::protocols::causal::CausalOrder;
-use consensus_engine::protocols::dissemination::{Broadcast, DeliveryRule};
-use consensus_engine::protocols::fifo::FifoOrder;
-use consensus_engine::protocols::lamport::Lamport;
-use consensus_engine::protocols::sequencer::Sequencer;
-use consensus_engine::simulation::World;
+use consensus_protocols::erased::cluster::Nodes;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Problem, Wait};
+use consensus_protocols::protocols::causal::CausalOrder;
+use consensus_protocols::protocols::dissemination::{Broadcast, DeliveryRule};
+use consensus_protocols::protocols::fifo::FifoOrder;
+use consensus_protocols::protocols::lamport::Lamport;
+use consensus_protocols::protocols::sequencer::Sequencer;
+use consensus_simulation::simulation::World;
 use std::rc::Rc;
 
 /// The maximum number of messages or nodes that a text lists by name. Beyond that, it gives their count.
 const MAX_NAMED: usize = 2;
 
-/// The name and the colour of a message. This type is internal to the playground.
+/// The name and the colour of a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Name {
     pub text: Rc<str>,
     pub colour: Option<u8>,
 }
 
-/// The messages that one node holds back. This type is internal to the playground.
+/// The messages that one node holds back.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct HeldBack {

@@ -13,7 +13,7 @@ pub mod words;
 use super::narration::*;
 use super::view::Demonstration;
 use super::{ProtocolView, neutral};
-use consensus_engine::protocols::{best_effort, causal, fifo, reliable};
+use consensus_protocols::protocols::{best_effort, causal, fifo, reliable};
 
 // Node variables that several broadcasts have, as (name, explanation).
 const SEEN: (&str, &str) = ("seen", "Messages received without a gap, per node");
@@ -54,12 +54,12 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
         narration: Narration {
             phrases: &[("Data", BROADCAST)],
             reasons: &[
-                narrated(
+                told(
                     fifo::pseudocode::HOLD_BACK,
                     HOLDS_BACK,
                     "{from} {has} received {0}, message {1} of {2}, but must deliver message {3} first.",
                 ),
-                narrated(fifo::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
+                told(fifo::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
             ],
             ..Narration::NEUTRAL
         },
@@ -73,18 +73,18 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
         narration: Narration {
             phrases: &[("Data", BROADCAST)],
             reasons: &[
-                narrated(
+                told(
                     causal::pseudocode::WAIT_FOR_SENDER,
                     HOLDS_BACK,
                     "{from} {has} received {0}, but must first deliver an earlier message of {3}.",
                 ),
-                narrated(
+                told(
                     causal::pseudocode::WAIT_FOR_CAUSE,
                     HOLDS_BACK,
                     "{from} {has} received {0}. By its vector clock, a message of {3} comes first, and that one is \
                      still missing.",
                 ),
-                narrated(causal::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
+                told(causal::pseudocode::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
             ],
             ..Narration::NEUTRAL
         },

@@ -6,8 +6,8 @@ use super::comparison::{Deliveries, Inversion};
 use crate::colour::{Label, Names};
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
-use consensus_engine::protocol::{Command, NodeId};
-use consensus_engine::simulation::Application;
+use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::simulation::Application;
 use std::rc::Rc;
 
 /// A line from the message in column `from` to the same message in column `to` of the next row.
@@ -128,8 +128,8 @@ pub(crate) fn joins_to_next_row(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::library;
 
     fn orders(name: &str) -> Orders {
         let mut session = Session::try_new(library::shipped(name).unwrap().try_scenario().unwrap()).unwrap();

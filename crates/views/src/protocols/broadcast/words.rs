@@ -9,8 +9,8 @@ use super::orders::{Orders, Sequence};
 use crate::english::count;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::label::Labelled;
-use consensus_engine::protocol::{Datum, NodeId};
-use consensus_engine::protocols::dissemination::{Broadcast, DeliveryRule, Message};
+use consensus_protocols::protocol::{Datum, NodeId};
+use consensus_protocols::protocols::dissemination::{Broadcast, DeliveryRule, Message};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub(super) fn message<R: DeliveryRule, const RELAYS: bool>(sent: &Sent<'_>) -> Option<Speech> {

@@ -4,8 +4,8 @@
 //! from a node only through crashes, late messages or lost messages.
 
 use super::flooding::Flooding;
-use consensus_engine::protocol::{NodeId, NodeSet, Value};
-use consensus_engine::simulation::{MessageStatus, World};
+use consensus_protocols::protocol::{NodeId, NodeSet, Value};
+use consensus_simulation::simulation::{MessageStatus, World};
 use std::cmp::Reverse;
 
 /// A value that a node still lacked at the end of a round, although another node had it in time to send it.

@@ -3,8 +3,8 @@
 //! In each round of FloodSet, every node sends the set `W` of the values that it knows to all others.
 
 use crate::protocols::past::NodeState;
-use consensus_engine::protocol::{NodeId, Value};
-use consensus_engine::simulation::{Event, EventKind};
+use consensus_protocols::protocol::{NodeId, Value};
+use consensus_simulation::simulation::{Event, EventKind};
 
 /// The variables of a node that are recorded, by their names in the protocol.
 pub const VARIABLES: [&str; 5] = ["proposal", "instance", "round", "W", "decided"];

@@ -10,9 +10,9 @@ use crate::colour::Label;
 use crate::perspective::Perspective;
 use crate::protocols::past::Past;
 use crate::state::cluster::{Cluster, Status};
-use consensus_engine::protocol::{NodeId, NodeSet, Value};
-use consensus_engine::protocols::floodset::variant::{Broken, VARIANTS};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{NodeId, NodeSet, Value};
+use consensus_protocols::protocols::floodset::variant::{Broken, VARIANTS};
+use consensus_simulation::sorting::CompactSort;
 
 pub use super::flooding::VARIABLES;
 
@@ -194,8 +194,8 @@ fn path(value: Value, mut to: NodeId, nodes: &[Flooding], rows: &[NodeId]) -> Ve
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::library;
 
     #[test]
     fn two_crashes_hide_a_value_for_two_rounds() {

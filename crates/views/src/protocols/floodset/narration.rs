@@ -7,7 +7,7 @@
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocols::floodset::pseudocode as rule;
+use consensus_protocols::protocols::floodset::pseudocode as rule;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[(
@@ -20,17 +20,17 @@ pub const NARRATION: Narration = Narration {
         ),
     )],
     reasons: &[
-        narrated(
+        told(
             rule::LATE,
             RuleUsage::Beat("a message comes too late"),
             "{from} ignore{s} the set that {1} sent in round {0}, because that round is over.",
         ),
-        narrated(
+        told(
             rule::DECIDE,
             RuleUsage::Delivery,
             "{it} know{s} {1}, and take{s} the first of these in an order that all nodes share",
         ),
-        narrated(rule::DECIDE, RuleUsage::Note, "first in its set"),
+        told(rule::DECIDE, RuleUsage::Note, "first in its set"),
     ],
     decision: Some("After the last round, {each} takes the first of the values that it knows."),
     premise: Some(

@@ -4,9 +4,9 @@
 
 use crate::protocols::facts::state_of;
 use crate::protocols::work::{OpenWork, Tally, Work};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::floodset::{FloodSet, open_round};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::floodset::{FloodSet, open_round};
+use consensus_simulation::simulation::World;
 
 const LEGEND: &str = "Each box stands for a node, and fills when its set arrives. A round ends by the clock, however \
                       many boxes are empty.";

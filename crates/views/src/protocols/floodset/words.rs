@@ -7,7 +7,7 @@
 use crate::english::nodes;
 use crate::protocols::facts::{self, FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_engine::protocol::{Datum, NodeRole, NodeSet};
+use consensus_protocols::protocol::{Datum, NodeRole, NodeSet};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {

@@ -12,9 +12,9 @@ use super::work::{Chip, OpenWork, Tally, Work};
 use super::{ProtocolView, neutral};
 use crate::claims::OrderClaim;
 use crate::colour::Names;
-use consensus_engine::protocol::{Command, Datum, NodeId, NodeRole};
-use consensus_engine::protocols::floodset_log::{self, FloodSetLog};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, Datum, NodeId, NodeRole};
+use consensus_protocols::protocols::floodset_log::{self, FloodSetLog};
+use consensus_simulation::simulation::World;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "floodset-log",

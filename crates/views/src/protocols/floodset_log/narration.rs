@@ -7,7 +7,7 @@
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocols::floodset_log::pseudocode as rule;
+use consensus_protocols::protocols::floodset_log::pseudocode as rule;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[(
@@ -19,7 +19,7 @@ pub const NARRATION: Narration = Narration {
             "flood{s} {what}",
         ),
     )],
-    reasons: &[narrated(
+    reasons: &[told(
         rule::LATE,
         RuleUsage::Beat("a message comes too late"),
         "{from} ignore{s} the set that {1} sent in round {0} of epoch {2}, because that round is over.",

@@ -11,7 +11,7 @@ mod words;
 use super::{ProtocolView, neutral};
 use crate::claims::{OrderClaim, order};
 use crate::state::run;
-use consensus_engine::simulation::World;
+use consensus_simulation::simulation::World;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "lamport",

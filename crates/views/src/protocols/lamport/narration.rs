@@ -7,7 +7,7 @@
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocols::lamport::pseudocode as rule;
+use consensus_protocols::protocols::lamport::pseudocode as rule;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[(
@@ -20,26 +20,26 @@ pub const NARRATION: Narration = Narration {
         ),
     )],
     reasons: &[
-        narrated(rule::ACKNOWLEDGE, RuleUsage::Addition, "send{s} the timestamp {1}"),
-        narrated(
+        told(rule::ACKNOWLEDGE, RuleUsage::Addition, "send{s} the timestamp {1}"),
+        told(
             rule::DELIVER,
             RuleUsage::Delivery,
             "that message is now first in the queue, and every other node has sent a timestamp of at least {1}",
         ),
-        narrated(rule::DELIVER, RuleUsage::Note, "heard t ≥ {1} from all"),
-        narrated(
+        told(rule::DELIVER, RuleUsage::Note, "heard t ≥ {1} from all"),
+        told(
             rule::TIE,
             RuleUsage::Beat("two timestamps are equal"),
             "{from} {has} {0} and {1}, both with the timestamp {2}. {0} comes first, because its sender {3} has the \
              lower number.",
         ),
-        narrated(
+        told(
             rule::TIE_BY_ARRIVAL,
             RuleUsage::Beat("two timestamps are equal"),
             "{from} {has} {0} and {1}, both with the timestamp {2}. Without a rule for ties, {0} stays first because \
              it came first.",
         ),
-        narrated(
+        told(
             rule::OVERTAKE,
             RuleUsage::Beat("a message overtakes another"),
             "{from} process{es} message {0} of {1}, although message {2} of {1} has not arrived.",

@@ -8,9 +8,9 @@ use crate::protocols::logs::EntryStyle;
 use crate::protocols::work::{Chip, OpenWork, Tally, Work};
 use crate::state::origin::is_broken_variant;
 use crate::state::run;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::protocols::lamport::{Lamport, Queued};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocols::lamport::{Lamport, Queued};
+use consensus_simulation::simulation::World;
 
 const TITLE: &str = "Queue";
 const FIGURE_LEGEND: &str = "After the line comes each node’s queue, sorted by (timestamp, sender). The first message \

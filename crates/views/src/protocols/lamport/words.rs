@@ -4,8 +4,8 @@
 
 use crate::protocols::broadcast;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
-use consensus_engine::protocol::Datum;
-use consensus_engine::protocols::lamport::{Lamport, Message};
+use consensus_protocols::protocol::Datum;
+use consensus_protocols::protocols::lamport::{Lamport, Message};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {

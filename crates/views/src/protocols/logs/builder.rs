@@ -16,9 +16,9 @@ use crate::state::node_log::NodeLog;
 use crate::state::origin::keeps_chosen_entries;
 use crate::state::run;
 use crate::state::waiting::is_committed;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Quorum};
-use consensus_engine::scenario::Scheduler;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Problem, Quorum};
+use consensus_simulation::scenario::Scheduler;
+use consensus_simulation::simulation::World;
 use indexmap::IndexSet;
 use std::rc::Rc;
 

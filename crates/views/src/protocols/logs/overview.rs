@@ -1,5 +1,4 @@
-//! Describes the entries that have no column in [`Logs`](super::Logs), so that a picture can show the whole log. This
-//! module is internal to the playground.
+//! Describes the entries that have no column in [`Logs`](super::Logs), so that a picture can show the whole log.
 //!
 //! ```text
 //!   band    stripes      tile  stripes   tiles
@@ -14,7 +13,7 @@ use super::{Cell, EntryStyle};
 use crate::colour::COLOURS;
 use crate::protocols::broadcast::counterexample::Counterexample;
 use crate::protocols::broadcast::orders::Join;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use std::ops::Range;
 use std::rc::Rc;
 

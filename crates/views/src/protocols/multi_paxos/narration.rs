@@ -6,25 +6,25 @@
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocols::multi_paxos::pseudocode as rule;
+use consensus_protocols::protocols::multi_paxos::pseudocode as rule;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[("Prepare", PREPARE), ("Accept", Phrase { reply: "accept{s} {what}", ..LOG })],
     reasons: &[
-        narrated(rule::REFUSE_PREPARE, RuleUsage::Rejection, HIGHER_BALLOT),
-        narrated(rule::REFUSE_LEADER, RuleUsage::Rejection, HIGHER_BALLOT),
-        narrated(rule::GIVE_UP, RuleUsage::StepDown, "it has heard of the higher ballot {1}"),
-        narrated(
+        told(rule::REFUSE_PREPARE, RuleUsage::Rejection, HIGHER_BALLOT),
+        told(rule::REFUSE_LEADER, RuleUsage::Rejection, HIGHER_BALLOT),
+        told(rule::GIVE_UP, RuleUsage::StepDown, "it has heard of the higher ballot {1}"),
+        told(
             rule::QUORUM_SILENT,
             RuleUsage::StepDown,
             "no quorum has answered it in time (a rule that is not in the papers)",
         ),
-        narrated(
+        told(
             rule::FILL_GAP,
             RuleUsage::Remark,
             "The promises that it has received report no command for slot {0}, so that slot gets a no-op.",
         ),
-        narrated(
+        told(
             rule::PROPOSE_AGAIN,
             RuleUsage::Remark,
             "It proposes the reported values again, beginning with the one for slot {0} from ballot {2}.",

@@ -4,8 +4,8 @@
 
 use crate::protocols::facts::{self, FieldKind, Sent, Speech, Subject};
 use crate::protocols::{neutral, paxos};
-use consensus_engine::protocol::{Datum, NodeRole};
-use consensus_engine::protocols::multi_paxos::{MultiPaxos, MultiPaxosMessage};
+use consensus_protocols::protocol::{Datum, NodeRole};
+use consensus_protocols::protocols::multi_paxos::{MultiPaxos, MultiPaxosMessage};
 
 /// The leader's role, and the protocol's name for it.
 const LEADER: (NodeRole, &str) = (NodeRole::Leader, "leader");

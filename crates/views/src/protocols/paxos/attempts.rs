@@ -8,7 +8,7 @@ use crate::perspective::Perspective;
 use crate::protocols::past::Past;
 use crate::state::cluster::Cluster;
 use ballots::Ballots;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use std::rc::Rc;
 
 /// The variables of a node that the table shows, by their names in the paper.
@@ -291,8 +291,8 @@ fn fold(attempts: Vec<Rc<Attempt>>, max_columns: usize) -> Vec<Column> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use consensus_engine::scenario::{Scenario, library};
     use consensus_engine::session::Session;
+    use consensus_simulation::scenario::{Scenario, library};
     use serde_json::json;
 
     fn attempts(session: &Session, past: &mut Past) -> Attempts {

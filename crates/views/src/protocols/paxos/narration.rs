@@ -6,7 +6,7 @@
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocols::paxos::pseudocode as rule;
+use consensus_protocols::protocols::paxos::pseudocode as rule;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[
@@ -22,27 +22,27 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        narrated(rule::REFUSE_PREPARE, RuleUsage::Rejection, HIGHER_BALLOT),
-        narrated(rule::REFUSE_ACCEPT, RuleUsage::Rejection, HIGHER_BALLOT),
-        narrated(rule::REFUSE_ACCEPT, RuleUsage::Note, "Accept {0} is too late"),
-        narrated(rule::REPORT_ACCEPTED, RuleUsage::Addition, "report{s} {0} from ballot {1}"),
-        narrated(
+        told(rule::REFUSE_PREPARE, RuleUsage::Rejection, HIGHER_BALLOT),
+        told(rule::REFUSE_ACCEPT, RuleUsage::Rejection, HIGHER_BALLOT),
+        told(rule::REFUSE_ACCEPT, RuleUsage::Note, "Accept {0} is too late"),
+        told(rule::REPORT_ACCEPTED, RuleUsage::Addition, "report{s} {0} from ballot {1}"),
+        told(
             rule::ADOPT_VALUE,
             RuleUsage::Remark,
             "It wanted {1}, but a promise reports {0}, which may have been chosen.",
         ),
-        narrated(
+        told(
             rule::KEEP_REPORTED_VALUE,
             RuleUsage::Remark,
             "That value has the highest ballot, {1}, among those that the promises report.",
         ),
-        narrated(
+        told(
             rule::OWN_VALUE,
             RuleUsage::Remark,
             "The promises that it has received report no value, so it is free to propose its own.",
         ),
-        narrated(rule::DECIDE, RuleUsage::Delivery, "{it} {has} heard that {1} accepted it in ballot {2}"),
-        narrated(rule::LEARN_DECISION, RuleUsage::Delivery, "{1} has told {them} the decision"),
+        told(rule::DECIDE, RuleUsage::Delivery, "{it} {has} heard that {1} accepted it in ballot {2}"),
+        told(rule::LEARN_DECISION, RuleUsage::Delivery, "{1} has told {them} the decision"),
     ],
     preemption: Some(rule::REFUSE_ACCEPT.0),
     decision: Some("{each} has heard that a quorum accepted it, or has been told the decision."),

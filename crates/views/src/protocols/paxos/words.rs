@@ -8,9 +8,9 @@ use super::attempts::{has_missed_accept, shows_decision};
 use crate::english::{count, nodes, number, quoted, upper};
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_engine::protocol::{Datum, NodeId, NodeRole, NodeSet};
-use consensus_engine::protocols::paxos::Paxos;
-use consensus_engine::protocols::paxos::message::PaxosMessage;
+use consensus_protocols::protocol::{Datum, NodeId, NodeRole, NodeSet};
+use consensus_protocols::protocols::paxos::Paxos;
+use consensus_protocols::protocols::paxos::message::PaxosMessage;
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {

@@ -10,8 +10,8 @@ mod votes;
 use super::facts::{FieldKind, Sent, Speech, Subject};
 use super::{ProtocolView, neutral};
 use crate::claims::log::Election;
-use consensus_engine::protocol::{Datum, NodeRole};
-use consensus_engine::protocols::pbft::{Message, Pbft};
+use consensus_protocols::protocol::{Datum, NodeRole};
+use consensus_protocols::protocols::pbft::{Message, Pbft};
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "pbft",

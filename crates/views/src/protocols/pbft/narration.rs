@@ -6,8 +6,8 @@
 
 use crate::protocols::label::{self, Labelled};
 use crate::protocols::narration::*;
-use consensus_engine::protocol::{Command, FieldValue};
-use consensus_engine::protocols::pbft::pseudocode as rule;
+use consensus_protocols::protocol::{Command, FieldValue};
+use consensus_protocols::protocols::pbft::pseudocode as rule;
 use indexmap::IndexSet;
 
 pub const NARRATION: Narration = Narration {
@@ -46,15 +46,15 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        narrated(rule::LEAVE, RuleUsage::StepDown, "it changes to view {0}"),
-        narrated(
+        told(rule::LEAVE, RuleUsage::StepDown, "it changes to view {0}"),
+        told(
             rule::REPEAT_PREPARED,
             RuleUsage::Remark,
             "A VIEW-CHANGE reports {0} as prepared in view {2}, so it keeps number {1}.",
         ),
-        narrated(rule::PREPARED, RuleUsage::Note, "prepared"),
-        narrated(rule::JOIN, RuleUsage::Note, "{1} ask, so it joins"),
-        narrated(rule::ANNOUNCE, RuleUsage::Remark, "It begins the view with the VIEW-CHANGE messages of {1}."),
+        told(rule::PREPARED, RuleUsage::Note, "prepared"),
+        told(rule::JOIN, RuleUsage::Note, "{1} ask, so it joins"),
+        told(rule::ANNOUNCE, RuleUsage::Remark, "It begins the view with the VIEW-CHANGE messages of {1}."),
     ],
     commit_rules: &[CommitRule {
         rule: rule::COMMITTED.0,

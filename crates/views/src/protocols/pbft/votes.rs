@@ -6,9 +6,9 @@ use crate::english::{NO_OP, nodes};
 use crate::protocols::facts::twin_state;
 use crate::protocols::work::{OpenWork, Tally, Work};
 use crate::state::run;
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Protocol};
-use consensus_engine::protocols::pbft::{Config, Pbft, Phase};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Protocol};
+use consensus_protocols::protocols::pbft::{Config, Pbft, Phase};
+use consensus_simulation::simulation::World;
 use std::rc::Rc;
 
 const TITLE: &str = "Votes";

@@ -8,7 +8,7 @@ mod words;
 
 use super::{ProtocolView, neutral};
 use crate::claims::log::Election;
-use consensus_engine::protocol::SettingValue;
+use consensus_protocols::protocol::SettingValue;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "raft",

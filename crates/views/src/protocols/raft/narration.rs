@@ -6,8 +6,8 @@
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocol::Purpose;
-use consensus_engine::protocols::raft::pseudocode as rule;
+use consensus_protocols::protocol::Purpose;
+use consensus_protocols::protocols::raft::pseudocode as rule;
 
 // Reasons for rejecting both a vote and a pre-vote.
 const NEWER_LOG: &str = "{its} log{plural} {is} more up to date than {to}’s";
@@ -37,34 +37,30 @@ pub const NARRATION: Narration = Narration {
         ("AppendEntries", LOG),
     ],
     reasons: &[
-        narrated(rule::HEARS_LEADER, RuleUsage::Rejection, HEARS_LEADER),
-        narrated(rule::STILL_LEADS, RuleUsage::Rejection, "{it} lead{s} term {0}"),
-        narrated(rule::BOUND_BY_LEASE, RuleUsage::Rejection, LEASE),
-        narrated(rule::STALE_CANDIDATE, RuleUsage::Rejection, "{it} {is} already in term {1}"),
-        narrated(rule::ALREADY_VOTED, RuleUsage::Rejection, "{it} {has} already voted for {0 or itself} in term {1}"),
-        narrated(rule::OLDER_LAST_TERM, RuleUsage::Rejection, NEWER_LOG),
-        narrated(rule::SHORTER_LOG, RuleUsage::Rejection, NEWER_LOG),
-        narrated(rule::PRE_VOTE_TERM_USED, RuleUsage::Rejection, "{it} {is} already in term {1}"),
-        narrated(rule::PRE_VOTE_HEARS_LEADER, RuleUsage::Rejection, HEARS_LEADER),
-        narrated(rule::PRE_VOTE_BOUND_BY_LEASE, RuleUsage::Rejection, LEASE),
-        narrated(rule::PRE_VOTE_LOG_BEHIND, RuleUsage::Rejection, NEWER_LOG),
-        narrated(rule::STALE_LEADER, RuleUsage::Rejection, "{it} {is} already in term {1}"),
-        narrated(rule::MISSING_PREVIOUS, RuleUsage::Rejection, "{it} lack{s} earlier entries"),
-        narrated(
-            rule::DIFFERENT_PREVIOUS,
-            RuleUsage::Rejection,
-            "{its} log{plural} differ{s} from {to}’s at index {0}",
-        ),
-        narrated(rule::NEWER_TERM, RuleUsage::StepDown, "it has heard of term {0}, which is newer than its own"),
-        narrated(rule::QUORUM_SILENT, RuleUsage::StepDown, NO_QUORUM),
-        narrated(rule::REMOVED_LEADER, RuleUsage::StepDown, "it is no longer a member"),
-        narrated(
+        told(rule::HEARS_LEADER, RuleUsage::Rejection, HEARS_LEADER),
+        told(rule::STILL_LEADS, RuleUsage::Rejection, "{it} lead{s} term {0}"),
+        told(rule::BOUND_BY_LEASE, RuleUsage::Rejection, LEASE),
+        told(rule::STALE_CANDIDATE, RuleUsage::Rejection, "{it} {is} already in term {1}"),
+        told(rule::ALREADY_VOTED, RuleUsage::Rejection, "{it} {has} already voted for {0 or itself} in term {1}"),
+        told(rule::OLDER_LAST_TERM, RuleUsage::Rejection, NEWER_LOG),
+        told(rule::SHORTER_LOG, RuleUsage::Rejection, NEWER_LOG),
+        told(rule::PRE_VOTE_TERM_USED, RuleUsage::Rejection, "{it} {is} already in term {1}"),
+        told(rule::PRE_VOTE_HEARS_LEADER, RuleUsage::Rejection, HEARS_LEADER),
+        told(rule::PRE_VOTE_BOUND_BY_LEASE, RuleUsage::Rejection, LEASE),
+        told(rule::PRE_VOTE_LOG_BEHIND, RuleUsage::Rejection, NEWER_LOG),
+        told(rule::STALE_LEADER, RuleUsage::Rejection, "{it} {is} already in term {1}"),
+        told(rule::MISSING_PREVIOUS, RuleUsage::Rejection, "{it} lack{s} earlier entries"),
+        told(rule::DIFFERENT_PREVIOUS, RuleUsage::Rejection, "{its} log{plural} differ{s} from {to}’s at index {0}"),
+        told(rule::NEWER_TERM, RuleUsage::StepDown, "it has heard of term {0}, which is newer than its own"),
+        told(rule::QUORUM_SILENT, RuleUsage::StepDown, NO_QUORUM),
+        told(rule::REMOVED_LEADER, RuleUsage::StepDown, "it is no longer a member"),
+        told(
             rule::OLDER_ENTRY,
             RuleUsage::Obstacle("{from} may not commit yet"),
             "A majority has the entry at index {0}, but it is of term {1}. {from} counts copies only for entries of \
              its own term, {2}.",
         ),
-        narrated(
+        told(
             rule::READ_LOCALLY,
             RuleUsage::Beat("{from} answers a read by itself"),
             "By the clock of {from}, its lease still holds. So it answers from its own state, and asks no other node.",

@@ -4,8 +4,8 @@
 
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_engine::protocol::{Datum, NodeRole, Purpose};
-use consensus_engine::protocols::raft::{Raft, RaftMessage};
+use consensus_protocols::protocol::{Datum, NodeRole, Purpose};
+use consensus_protocols::protocols::raft::{Raft, RaftMessage};
 
 /// The leader's role, and the protocol's name for it.
 const LEADER: (NodeRole, &str) = (NodeRole::Leader, "leader");

@@ -8,7 +8,7 @@
 use crate::protocols::broadcast;
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocols::sequencer::pseudocode as rule;
+use consensus_protocols::protocols::sequencer::pseudocode as rule;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[
@@ -32,12 +32,12 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        narrated(
+        told(
             rule::HOLD_BACK,
             HOLDS_BACK,
             "{from} {has} received {0} as number {1}, but must deliver number {2} first.",
         ),
-        narrated(rule::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
+        told(rule::DELIVER_PENDING, RuleUsage::Delivery, WAS_PENDING),
     ],
     ..Narration::NEUTRAL
 };

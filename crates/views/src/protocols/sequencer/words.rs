@@ -4,8 +4,8 @@
 
 use crate::protocols::broadcast;
 use crate::protocols::facts::{FieldKind, Sent, Speech};
-use consensus_engine::protocol::NodeRole;
-use consensus_engine::protocols::sequencer::{Message, Sequencer};
+use consensus_protocols::protocol::NodeRole;
+use consensus_protocols::protocols::sequencer::{Message, Sequencer};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {

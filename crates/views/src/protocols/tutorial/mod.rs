@@ -11,7 +11,7 @@ pub use view::VIEW;
 mod tests {
     use super::primary_backup;
     use crate::setup::{Family, Liveness, Promise};
-    use consensus_engine::scenario::Model;
+    use consensus_simulation::scenario::Model;
 
     #[test]
     fn the_protocol_of_the_tutorial_is_classified() {

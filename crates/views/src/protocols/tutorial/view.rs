@@ -22,7 +22,7 @@ pub const VIEW: ProtocolView = ProtocolView {
             "Append",
             phrase(MessageRole::Command, "{from} sends {what}", "{from} sends {what} to {to}.", "store{s} {what}"),
         )],
-        reasons: &[narrated(rule::APPEND, RuleUsage::Remark, "It has position {1}.")],
+        reasons: &[told(rule::APPEND, RuleUsage::Remark, "It has position {1}.")],
         commit: Some("Every node has stored {what}, so {from} commits it."),
         ..Narration::NEUTRAL
     },

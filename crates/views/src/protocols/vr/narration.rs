@@ -6,7 +6,7 @@
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocols::vr::pseudocode as rule;
+use consensus_protocols::protocols::vr::pseudocode as rule;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[
@@ -40,13 +40,13 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     reasons: &[
-        narrated(
+        told(
             rule::PRIMARY_STALLED,
             RuleUsage::StepDown,
             "it has been unable to commit for {1} ms (a rule that is not in the paper)",
         ),
-        narrated(rule::START_VIEW_CHANGE, RuleUsage::StepDown, "it changes to view {1}"),
-        narrated(rule::START_VIEW, RuleUsage::Remark, "The view starts with the log of {1}."),
+        told(rule::START_VIEW_CHANGE, RuleUsage::StepDown, "it changes to view {1}"),
+        told(rule::START_VIEW, RuleUsage::Remark, "The view starts with the log of {1}."),
     ],
     commit_rules: &[CommitRule {
         rule: rule::MAJORITY_PREPARED.0,

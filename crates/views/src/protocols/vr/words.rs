@@ -4,8 +4,8 @@
 
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_engine::protocol::{Datum, NodeRole};
-use consensus_engine::protocols::vr::{Vr, VrMessage};
+use consensus_protocols::protocol::{Datum, NodeRole};
+use consensus_protocols::protocols::vr::{Vr, VrMessage};
 
 /// The leader's role, and the protocol's name for it.
 const PRIMARY: (NodeRole, &str) = (NodeRole::Leader, "primary");

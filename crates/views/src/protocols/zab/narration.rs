@@ -7,11 +7,11 @@
 use crate::protocols::facts::state_of;
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
-use consensus_engine::protocol::{FieldValue, NodeId, Purpose};
-use consensus_engine::protocols::zab::Zab;
-use consensus_engine::protocols::zab::pseudocode as rule;
-use consensus_engine::simulation::World;
-use consensus_engine::trace::TraceMessage;
+use consensus_protocols::protocol::{FieldValue, NodeId, Purpose};
+use consensus_protocols::protocols::zab::Zab;
+use consensus_protocols::protocols::zab::pseudocode as rule;
+use consensus_simulation::simulation::World;
+use consensus_simulation::trace::TraceMessage;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[
@@ -47,34 +47,30 @@ pub const NARRATION: Narration = Narration {
         ("PROPOSE", LOG),
     ],
     reasons: &[
-        narrated(rule::PROMISED_ELSEWHERE, RuleUsage::Rejection, "{it} {has} promised epoch {0} to {1 or itself}"),
-        narrated(rule::QUORUM_SILENT, RuleUsage::StepDown, NO_QUORUM),
-        narrated(
+        told(rule::PROMISED_ELSEWHERE, RuleUsage::Rejection, "{it} {has} promised epoch {0} to {1 or itself}"),
+        told(rule::QUORUM_SILENT, RuleUsage::StepDown, NO_QUORUM),
+        told(
             rule::LATER_PROMISE,
             RuleUsage::StepDown,
             "{0} has promised the later epoch {1} (a rule that is not in the paper)",
         ),
-        narrated(rule::ELECTED, RuleUsage::Remark, "A quorum now votes for {2}."),
-        narrated(rule::LEADER_EXISTS, RuleUsage::Remark, "{0} has announced that it has won an election."),
-        narrated(rule::CHOOSE_HISTORY, RuleUsage::Remark, "That history comes from {0}."),
-        narrated(
+        told(rule::ELECTED, RuleUsage::Remark, "A quorum now votes for {2}."),
+        told(rule::LEADER_EXISTS, RuleUsage::Remark, "{0} has announced that it has won an election."),
+        told(rule::CHOOSE_HISTORY, RuleUsage::Remark, "That history comes from {0}."),
+        told(
             rule::GIVE_UP_VOTE,
             RuleUsage::VoteChange,
             "{0} did not win in time, so {from} began a new round of voting",
         ),
-        narrated(
+        told(
             rule::LEADER_SILENT,
             RuleUsage::VoteChange,
             "then heard nothing from the node that {it} followed, and began a new round of voting",
         ),
-        narrated(
-            rule::LEADER_LOOKING,
-            RuleUsage::VoteChange,
-            "{0} gave up leading, so {from} began a new round of voting",
-        ),
-        narrated(rule::START, RuleUsage::VoteChange, "then restarted"),
-        narrated(rule::LOOK, RuleUsage::VoteChange, "a new round of voting began, in which earlier votes do not count"),
-        narrated(rule::BETTER_VOTE, RuleUsage::VoteChange, "then heard of a better candidate"),
+        told(rule::LEADER_LOOKING, RuleUsage::VoteChange, "{0} gave up leading, so {from} began a new round of voting"),
+        told(rule::START, RuleUsage::VoteChange, "then restarted"),
+        told(rule::LOOK, RuleUsage::VoteChange, "a new round of voting began, in which earlier votes do not count"),
+        told(rule::BETTER_VOTE, RuleUsage::VoteChange, "then heard of a better candidate"),
     ],
     commit_rules: &[
         CommitRule {

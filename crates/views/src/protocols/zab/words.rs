@@ -4,8 +4,8 @@
 
 use crate::protocols::facts::{self, FieldKind, IndexedCommand, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_engine::protocol::{Datum, NodeRole};
-use consensus_engine::protocols::zab::{Body, Mode, Sync, Zab, ZabMessage, Zxid};
+use consensus_protocols::protocol::{Datum, NodeRole};
+use consensus_protocols::protocols::zab::{Body, Mode, Sync, Zab, ZabMessage, Zxid};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {

@@ -10,8 +10,8 @@ use crate::adversary::budget::FaultBudget;
 use crate::adversary::draw::Chance;
 use crate::adversary::handler_summary::{HandlerSummary, Impact};
 use crate::adversary::run::{MS, Run};
-use consensus_engine::protocol::{NodeId, NodeSet, SettingsError};
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingsError};
+use consensus_simulation::simulation::Random;
 
 /// The maximum duration of an ordinary wait.
 const MAX_WAIT_MS: u64 = 1_500;

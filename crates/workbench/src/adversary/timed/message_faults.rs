@@ -2,8 +2,8 @@
 
 use super::profile::Profile;
 use crate::adversary::run::{MS, Message, Run};
-use consensus_engine::scenario::Action;
-use consensus_engine::simulation::Random;
+use consensus_simulation::scenario::Action;
+use consensus_simulation::simulation::Random;
 use std::collections::VecDeque;
 
 /// The upper bound of each delay is drawn from these, so that both short and long delays are common.

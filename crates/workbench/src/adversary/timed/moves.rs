@@ -5,8 +5,8 @@ use super::fault_phase::FaultPhase;
 use super::profile::{FEW_COMMANDS, Move};
 use crate::adversary::budget::{Fault, FaultBudget};
 use crate::adversary::draw::{Chance, choose};
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::scenario::{Action, Verb};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_simulation::scenario::{Action, Verb};
 
 /// The maximum number of messages that one move drops.
 const MAX_DROPPED: usize = 12;

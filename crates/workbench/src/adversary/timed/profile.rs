@@ -5,8 +5,8 @@
 
 use crate::adversary::budget::{Fault, FaultBudget};
 use crate::adversary::draw::{Chance, KindSet};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::Random;
 
 /// A run with more commands than this has no long outage and ends as early as it can. It would be too slow otherwise.
 pub const FEW_COMMANDS: u64 = 8;

@@ -10,11 +10,11 @@ use crate::adversary::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::progress::{deadline_ms, missing_progress};
 use consensus_engine::evaluation::holds;
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::scenario::condition::Time;
-use consensus_engine::scenario::{Condition, Step, Stop, Verb};
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_simulation::properties::Status;
+use consensus_simulation::scenario::condition::Time;
+use consensus_simulation::scenario::{Condition, Step, Stop, Verb};
+use consensus_simulation::simulation::Random;
 
 /// The interval at which the run is polled to see whether it can end early.
 const POLL_INTERVAL_MS: u64 = 200;

@@ -16,9 +16,9 @@ use crate::adversary::draw::{Chance, KindSet, choose};
 use crate::adversary::handler_summary::{HandlerSummary, Impact};
 use crate::adversary::run::Run;
 use crate::cluster::Nodes;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, SettingsError};
-use consensus_engine::scenario::{Action, Clients, Disk, Network, Scheduler, Verb};
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, SettingsError};
+use consensus_simulation::scenario::{Action, Clients, Disk, Network, Scheduler, Verb};
+use consensus_simulation::simulation::Random;
 
 /// The duration of a write, which only has to outlast a few steps.
 const WRITE_US: u64 = 200;

@@ -10,9 +10,9 @@ use super::participants::Participants;
 use super::profile::Profile;
 use crate::adversary::draw::{Chance, KindSet, choose};
 use crate::adversary::run::{Message, Run};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::Action;
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::Action;
+use consensus_simulation::simulation::Random;
 use std::collections::VecDeque;
 
 /// The messages in flight.

@@ -7,8 +7,8 @@
 use crate::adversary::draw::{Chance, choose};
 use crate::adversary::run::Run;
 use crate::cluster::Nodes;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, majority};
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem, majority};
+use consensus_simulation::simulation::Random;
 
 /// The actor and the group of one episode.
 #[derive(Clone, Copy)]

@@ -5,8 +5,8 @@
 
 use crate::adversary::budget::{Fault, FaultBudget};
 use crate::adversary::draw::{Chance, KindSet};
-use consensus_engine::protocol::{Problem, Purpose};
-use consensus_engine::simulation::Random;
+use consensus_protocols::protocol::{Problem, Purpose};
+use consensus_simulation::simulation::Random;
 
 /// The parameters of one run. A run that branches from another draws new ones.
 #[derive(Clone)]

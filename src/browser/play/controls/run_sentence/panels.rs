@@ -12,17 +12,18 @@ use crate::browser::play::controls::network;
 use crate::browser::play::playback::Playback;
 use crate::browser::widgets::glossary::Terms;
 use crate::route::{Destination, Page};
-use consensus_engine::erased::AnyProtocol;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Model, Scenario};
-use consensus_engine::simulation::World;
 use consensus_narration::command::input;
 use consensus_player::map;
 use consensus_presentation::workbench;
+use consensus_protocols::erased::AnyProtocol;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Model, Scenario};
+use consensus_simulation::simulation::World;
 use consensus_views::labels::dialog;
 use consensus_views::network::NetworkStatus;
 use consensus_views::protocols;
 use consensus_views::setup::{self, words};
+use consensus_views::state::origin::is_javascript;
 use yew::prelude::*;
 
 /// The cluster sizes that the user can choose from.
@@ -109,7 +110,7 @@ pub fn protocol_panel(cx: &AppContext, scenario: &Scenario) -> Html {
                     <h3>{ workbench::words::YOURS }</h3>
                     <div class="cards">
                         <button type="button" class="card" id="protocol-own"
-                            aria-pressed={workbench::is_javascript(scenario.protocol).to_string()}
+                            aria-pressed={is_javascript(scenario.protocol).to_string()}
                             onclick={cx.on(|cx| navigate(cx, workbench_destination(cx)))}>
                             <b>{ workbench::words::WRITE }</b><span>{ workbench::words::ABOUT }</span>
                         </button>

@@ -2,9 +2,9 @@
 
 use crate::browser::platform::dom;
 use crate::browser::widgets::field::{self, TextField, TextFieldProps};
-use consensus_engine::scenario::Scenario;
 use consensus_presentation::forms::number::NumberFormat;
 use consensus_presentation::forms::settings::{Conflict, NoEffect};
+use consensus_simulation::scenario::Scenario;
 use std::ops::RangeInclusive;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 //! that whenever a handler changes a variable, one of the pseudocode lines that it reports writes that variable.
 
 use super::{protocols, pseudocode, random_scenario, scripted_scenarios, world};
-use consensus_engine::protocol::pseudocode::{Declaration, Declared};
-use consensus_engine::protocol::{NodeId, Variable};
-use consensus_engine::scenario::Scenario;
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::protocol::pseudocode::{Declaration, Declared};
+use consensus_protocols::protocol::{NodeId, Variable};
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{EventKind, World};
 use std::collections::BTreeSet;
 
 /// The number of random runs of each protocol.

@@ -2,10 +2,11 @@
 //! start. Runs are deterministic, so the earlier events repeat, and only the new ones are printed.
 
 use super::queries;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::Scenario;
-use consensus_engine::session::{Session, describe_milestone};
-use consensus_engine::simulation::{EndReason, World};
+use consensus_engine::session::Session;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::report::describe_milestone;
+use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::{EndReason, World};
 use serde_json::{Map, Value as Json, json};
 use std::fmt::Write as _;
 

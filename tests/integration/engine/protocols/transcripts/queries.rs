@@ -1,9 +1,9 @@
 //! Formats the simulation's state for transcript tests, and implements their read-only commands, such as `show`.
 
-use consensus_engine::properties::Status;
-use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{MilestoneKind, World};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Status;
+use consensus_simulation::simulation::{MilestoneKind, World};
 use std::fmt::Write as _;
 
 /// Returns the output of a read-only command, or `None` if `command` is not one.
@@ -56,7 +56,7 @@ fn delivered(world: &World, node: NodeId) -> String {
 
 fn leaders(world: &World) -> String {
     let word = world.scenario().protocol.epoch_word();
-    let line = |leadership: &consensus_engine::simulation::LeadershipInterval| {
+    let line = |leadership: &consensus_simulation::simulation::LeadershipInterval| {
         let until = leadership.to.map_or("", |_| ", no longer");
         format!("{} {word} {}{until}\n", leadership.node, leadership.epoch)
     };
@@ -67,7 +67,7 @@ fn leaders(world: &World) -> String {
 fn in_flight(world: &World) -> String {
     let mut in_flight: Vec<_> = world.in_flight().collect();
     in_flight.sort_by_key(|(_, flight)| flight.id);
-    let line = |(slot, flight): &(u32, &consensus_engine::simulation::InFlight)| {
+    let line = |(slot, flight): &(u32, &consensus_simulation::simulation::InFlight)| {
         format!("{} → {}: {}\n", flight.from, flight.to, message(world, *slot, flight.kind))
     };
     let lines: String = in_flight.iter().map(line).collect();

@@ -3,11 +3,11 @@
 
 use crate::claims::known_cases::{assert_says, view};
 use crate::claims::{Checked, network};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Action, Model, Scenario, Verb, library};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{EventKind, Random, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Model, Scenario, Verb, library};
+use consensus_simulation::simulation::{EventKind, Random, World};
 use consensus_views::claims::{Claim, NetworkClaim};
 use consensus_views::network::{Outlook, Timing, cuts, words};
 use consensus_views::setup;
@@ -90,7 +90,7 @@ fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
         let model = setup::MODELS[case.cycle() % 2];
         let mut scenario = setup::run_of(protocol, model, random.within(2, 5) as u8, seed);
         if seed / 24 % 2 == 1 {
-            scenario.network.links = consensus_engine::scenario::Links::AnyOrder;
+            scenario.network.links = consensus_simulation::scenario::Links::AnyOrder;
         }
         let (mut witness, mut session) = (Witness::new(scenario.nodes), Session::try_new(scenario).unwrap());
         for sample in 0..20 {

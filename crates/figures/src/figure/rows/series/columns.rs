@@ -8,7 +8,7 @@
 
 use crate::figure::rows::table::{Column, Link, Table};
 use crate::figure::symbol::Symbol;
-use consensus_engine::protocol::NodeId;
+use consensus_protocols::protocol::NodeId;
 use consensus_views::text::{BODY, BOLD, SMALL};
 
 /// The space to the right of the last column, for the frame of a cell.

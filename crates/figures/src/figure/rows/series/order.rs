@@ -2,7 +2,7 @@
 //! network partition are adjacent.
 
 use crate::figure::rows::Rows;
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_views::state::cluster::Side;
 
 /// Returns the node and the twin (0 or 1) of each row. A node that is Byzantine at any moment runs as two twins

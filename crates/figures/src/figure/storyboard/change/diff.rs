@@ -6,9 +6,9 @@
 use super::{Change, IndexedEntry, MAX_GROUPS, MAX_NAMED_VALUES, elections, group_by_holders, values};
 use crate::figure::storyboard::snapshot::{DECISION, Entry, Snapshot};
 use crate::figure::storyboard::turning_points;
-use consensus_engine::protocol::{Effect, LivenessCondition, NodeId, NodeSet};
-use consensus_engine::simulation::{EventKind, MessageStatus, MilestoneKind, World};
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::{Effect, LivenessCondition, NodeId, NodeSet};
+use consensus_simulation::simulation::{EventKind, MessageStatus, MilestoneKind, World};
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::protocols::ben_or::votes::Reason;
 use consensus_views::protocols::paxos::attempts::{Attempt, Attempts};
 use consensus_views::protocols::picture::Picture;

@@ -3,8 +3,8 @@
 
 use super::Change;
 use crate::figure::storyboard::snapshot::Snapshot;
-use consensus_engine::protocol::{NodeId, NodeRole};
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, NodeRole};
+use consensus_simulation::simulation::World;
 use consensus_views::claims::log::Election;
 use consensus_views::state::run;
 

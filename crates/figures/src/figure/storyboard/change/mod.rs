@@ -9,8 +9,8 @@ mod elections;
 mod pending;
 
 use super::snapshot::{DECISION, Snapshot};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::{Event, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::simulation::{Event, World};
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::violation::BrokenGuarantee;
 use indexmap::IndexMap;

@@ -6,8 +6,8 @@
 
 use super::{Change, IndexedEntry, MAX_GROUPS, group_by_holders, values};
 use crate::figure::storyboard::snapshot::{Entry, Snapshot};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::colour;
 use consensus_views::protocols::broadcast::held_back;
 use consensus_views::protocols::picture::Picture;

@@ -9,9 +9,9 @@
 use super::names::{entries, entry_range, name, nodes, quoted, values, with_verb};
 use crate::figure::storyboard::change::{Change, IndexedEntry, MAX_NAMED_VALUES};
 use crate::figure::storyboard::snapshot::Snapshot;
-use consensus_engine::protocol::NodeSet;
-use consensus_engine::session::describe;
-use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::report::describe;
+use consensus_simulation::simulation::{Event, EventKind, World};
 use consensus_views::claims::log::Election;
 use consensus_views::english::{self, are, count, have, joined, number};
 use consensus_views::protocols::picture::Picture;

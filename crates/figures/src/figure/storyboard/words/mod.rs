@@ -18,8 +18,8 @@ pub use title::{title, title_of_run};
 
 use super::snapshot::{DECISION, Snapshot};
 use super::{Panel, Storyboard};
-use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::simulation::World;
 use consensus_views::english::{count, joined, short_seconds};
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::cluster::Status;

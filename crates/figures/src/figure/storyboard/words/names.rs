@@ -1,8 +1,8 @@
 //! Formats nodes, log entries and values for the captions of a storyboard (a run as a series of panels).
 
 use crate::figure::storyboard::change::{IndexedEntry, MAX_NAMED_VALUES};
-use consensus_engine::protocol::NodeSet;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::NodeSet;
+use consensus_simulation::simulation::World;
 use consensus_views::english::{self, NO_OP, joined, number};
 use consensus_views::state::run;
 use consensus_views::text::shortened;

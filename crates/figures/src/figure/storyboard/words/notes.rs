@@ -4,7 +4,7 @@
 use super::letter;
 use super::names::quoted;
 use crate::figure::storyboard::{Snapshot, Storyboard};
-use consensus_engine::properties::{Name, Property, Status};
+use consensus_simulation::properties::{Name, Property, Status};
 use consensus_views::claims::verdict::breach;
 use consensus_views::english::{self, joined, lower};
 use consensus_views::protocols::broadcast;

@@ -3,7 +3,7 @@
 
 use super::clause::{clause, committed_user_commands};
 use crate::figure::storyboard::{Change, Panel};
-use consensus_engine::protocol::Problem;
+use consensus_protocols::protocol::Problem;
 use consensus_views::english::{count, upper};
 use consensus_views::protocols::picture::Picture;
 

@@ -12,7 +12,7 @@ use crate::spacetime::columns::source::Source;
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::{NodeAction, NodeActionKind};
 use crate::spacetime::words;
-use consensus_engine::protocol::{Command, NodeSet, Problem, Purpose};
+use consensus_protocols::protocol::{Command, NodeSet, Problem, Purpose};
 use consensus_views::protocols::payload;
 use consensus_views::state::{origin, run};
 use std::collections::BTreeSet;

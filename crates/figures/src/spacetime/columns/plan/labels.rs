@@ -7,7 +7,7 @@ use super::{Plan, Step, StepKind};
 use crate::drawing::Ink;
 use crate::spacetime::columns::exchange::{Arrow, NoteKind};
 use crate::spacetime::words;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::text::Font;
 use indexmap::IndexSet;
 use std::collections::BTreeSet;

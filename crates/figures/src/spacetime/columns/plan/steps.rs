@@ -3,7 +3,7 @@
 
 use super::{Step, StepKind};
 use crate::spacetime::columns::exchange::{Exchange, NoteKind};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 
 // The order of the steps within one event.
 const RANK_REQUEST: u8 = 0;

@@ -9,7 +9,7 @@ use crate::spacetime::columns::exchange::{Arrow, End, Lane};
 use crate::spacetime::columns::plan::{MARKER_WIDTH, MIN_ARROW_WIDTH, Step, StepKind};
 use crate::spacetime::content::State;
 use crate::spacetime::markers::{self, Marker};
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::geometry::{Point, point};
 
 /// The gap between the arrow of an undelivered message and its receiver's lane.

@@ -3,7 +3,7 @@
 
 use crate::teaching::authoring::files::{ChallengeFile, Fields};
 use consensus_engine::learning::challenge::verb;
-use consensus_engine::scenario::{Action, Scenario, Scheduler, Step, Verb};
+use consensus_simulation::scenario::{Action, Scenario, Scheduler, Step, Verb};
 use serde_json::Value;
 
 /// Moves that are allowed together. For example, a student who may partition the network may also heal it.

@@ -2,8 +2,8 @@
 
 use super::words;
 use consensus_engine::learning::{DocumentError, SolutionError};
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::{Action, RecordingError, ScenarioError, Verb};
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::scenario::{Action, RecordingError, ScenarioError, Verb};
 use consensus_views::interventions;
 use thiserror::Error;
 

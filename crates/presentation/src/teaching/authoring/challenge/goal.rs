@@ -1,9 +1,9 @@
 //! The goals that a lecturer can set in a challenge (a puzzle in which students steer a run), and their conversion to
 //! and from the JSON conditions in a challenge file.
 
-use consensus_engine::properties::Name;
-use consensus_engine::protocol::NodeId;
-use consensus_engine::scenario::{Scenario, Scheduler};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario::{Scenario, Scheduler};
 use serde_json::{Value, json};
 
 /// An outcome that students must bring about. Durations are in milliseconds.

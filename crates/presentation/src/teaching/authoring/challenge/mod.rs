@@ -34,11 +34,11 @@ pub use split::{Takeover, takeovers};
 use super::files::{ChallengeFile, ChallengeNotes, Fields, Header, Limits};
 use super::{Draft, Kind};
 use consensus_engine::learning::{Challenge, DocumentError};
-use consensus_engine::properties::Name;
-use consensus_engine::protocols::registry;
-use consensus_engine::scenario::{Condition, Recording, Scenario, json, library, link};
 use consensus_engine::session::Session;
-use consensus_engine::sorting::CompactSort;
+use consensus_protocols::protocols::registry;
+use consensus_simulation::properties::Name;
+use consensus_simulation::scenario::{Condition, Recording, Scenario, json, library, link};
+use consensus_simulation::sorting::CompactSort;
 use serde_json::{Value, json};
 
 /// The maximum number of takeover points to try when looking for one that reproduces a script's violation.

@@ -11,12 +11,12 @@ use super::words;
 use consensus_engine::evaluation::{self, holds};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, solution};
-use consensus_engine::properties::{Name, Status};
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::condition::Lists;
-use consensus_engine::scenario::{Condition, Scenario, Scheduler, Step};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
+use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::properties::{Name, Status};
+use consensus_simulation::scenario::condition::Lists;
+use consensus_simulation::scenario::{Condition, Scenario, Scheduler, Step};
+use consensus_simulation::simulation::World;
 use serde_json::Value;
 
 /// The durations to propose, in order of preference.

@@ -3,10 +3,10 @@
 
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, grade};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::{Action, Scheduler, Verb};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Random, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::{Action, Scheduler, Verb};
+use consensus_simulation::simulation::{Random, World};
 
 /// Selects a random stream that is independent of the simulation's streams. The value is "student" in ASCII.
 const RANDOM_STREAM: u64 = 0x0073_7475_6465_6e74;

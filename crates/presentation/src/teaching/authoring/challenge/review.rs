@@ -6,8 +6,8 @@ use super::{ChallengeError, RULE_CHOICES, random_play, unchecked_texts, words};
 use crate::teaching::authoring::files::{ChallengeFile, Fields};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, grade, solution};
-use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
+use consensus_simulation::scenario::Scheduler;
 use serde_json::{Value, json};
 use std::iter::repeat;
 

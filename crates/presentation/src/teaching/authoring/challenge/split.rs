@@ -10,10 +10,10 @@
 use super::allowed::is_move;
 use super::{ChallengeError, words};
 use consensus_engine::learning::solution;
-use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
-use consensus_engine::sorting::CompactSort;
+use consensus_simulation::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
+use consensus_simulation::simulation::World;
+use consensus_simulation::sorting::CompactSort;
 use consensus_views::interventions;
 
 /// The range of time for which the run is simulated after the last move. Within it, the time that the lecturer watched

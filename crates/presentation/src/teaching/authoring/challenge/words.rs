@@ -5,8 +5,8 @@ use super::allowed::GROUPS;
 use super::goal::Goal;
 use crate::teaching::authoring::files::ChallengeFile;
 use crate::teaching::learning::help::instruction;
-use consensus_engine::protocol::Problem;
-use consensus_engine::scenario::{Scenario, Step, Verb};
+use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::{Scenario, Step, Verb};
 use consensus_views::{english, interventions};
 
 // Creating a challenge.

@@ -2,9 +2,9 @@
 
 use super::words;
 use consensus_engine::learning::DocumentError;
-use consensus_engine::protocol::SettingsError;
-use consensus_engine::scenario::{RecordingError, ScenarioError};
 use consensus_player::player::StartError;
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::scenario::{RecordingError, ScenarioError};
 use thiserror::Error;
 
 /// Why a lesson step cannot be created from a run, or cannot be moved.

@@ -27,7 +27,7 @@ fn unique_id(name: &str, salt: u64) -> String {
 pub fn new(step: Value, salt: u64) -> Value {
     let scenario = Header::read(&StepFile::read(&step).scenario.unwrap_or_default());
     let id = scenario.protocol.as_deref().unwrap_or("lesson");
-    let protocol = consensus_engine::protocols::registry::find(id).map_or("a protocol", |protocol| protocol.title);
+    let protocol = consensus_protocols::protocols::registry::find(id).map_or("a protocol", |protocol| protocol.title);
     json!({
         "version": 1,
         "id": unique_id(id, salt),

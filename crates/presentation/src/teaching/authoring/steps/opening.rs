@@ -7,10 +7,10 @@
 //! 1 µs lets the step open between them. Otherwise the step opens one event late, which `late_by` reports.
 
 use super::LessonStepError;
-use consensus_engine::scenario::Verb;
-use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, World};
+use consensus_simulation::scenario::Verb;
+use consensus_simulation::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};
+use consensus_simulation::simulation::{Event, World};
 use serde_json::{Value, json};
 
 /// The maximum time and number of events for which a step's run continues after the cursor and the last intervention.

@@ -10,12 +10,12 @@ use super::{SlideError, words};
 use crate::teaching::authoring::files::{Fields, SlideFile, StopFile};
 use consensus_engine::learning::deck::{Narration, Run};
 use consensus_engine::learning::{Deck, DeckEntry};
-use consensus_engine::scenario::{Recording, RecordingError, Scheduler, link};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
 use consensus_narration::beats::{self, Beat, Story};
 use consensus_player::player::Player;
 use consensus_player::view::ViewOptions;
+use consensus_simulation::scenario::{Recording, RecordingError, Scheduler, link};
+use consensus_simulation::simulation::World;
 use consensus_views::english;
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 
 use crate::teaching::authoring::files::{Fields, SlideFile, StepFile};
 use consensus_engine::learning::PlainSlide;
-use consensus_engine::scenario::Scenario;
+use consensus_simulation::scenario::Scenario;
 use consensus_views::{english, setup};
 use serde_json::Value;
 

@@ -8,8 +8,8 @@ use crate::teaching::marks::lock::Lock;
 use crate::teaching::marks::points::{Points, has_decimal_comma};
 use crate::teaching::marks::resubmission::Resubmission;
 use crate::teaching::marks::submissions::Submissions;
-use consensus_engine::InputError;
 use consensus_engine::learning::class::{Role, Table};
+use consensus_simulation::input::InputError;
 
 impl Worksheet {
     /// Locates the grades in the `file` from which `table` was parsed.

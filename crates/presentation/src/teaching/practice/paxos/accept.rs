@@ -9,10 +9,10 @@ use crate::teaching::practice::question::{Posed, Question, Row, labels, yes_or_n
 use crate::teaching::practice::run::NODES;
 use crate::teaching::practice::{Kind, find_question, positions};
 use crate::teaching::topics;
-use consensus_engine::protocol::{NodeId, Protocol};
-use consensus_engine::protocols::paxos::Paxos;
-use consensus_engine::protocols::paxos::message::PaxosMessage;
-use consensus_engine::protocols::paxos::stable::Proposal;
+use consensus_protocols::protocol::{NodeId, Protocol};
+use consensus_protocols::protocols::paxos::Paxos;
+use consensus_protocols::protocols::paxos::message::PaxosMessage;
+use consensus_protocols::protocols::paxos::stable::Proposal;
 
 pub const ACCEPT: Kind = Kind {
     id: "paxos-accept",

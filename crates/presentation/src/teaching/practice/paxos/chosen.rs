@@ -9,11 +9,11 @@ use crate::teaching::practice::question::{Cell, Posed, Question, Row, Table, lab
 use crate::teaching::practice::run::{NODES, QUORUM};
 use crate::teaching::practice::{Kind, find_question, positions};
 use crate::teaching::topics;
-use consensus_engine::english;
-use consensus_engine::protocol::{NodeId, Protocol};
-use consensus_engine::protocols::paxos::message::PaxosMessage;
-use consensus_engine::protocols::paxos::stable::Proposal;
-use consensus_engine::protocols::paxos::{MAX_TALLIES, Paxos};
+use consensus_protocols::protocol::{NodeId, Protocol};
+use consensus_protocols::protocols::paxos::message::PaxosMessage;
+use consensus_protocols::protocols::paxos::stable::Proposal;
+use consensus_protocols::protocols::paxos::{MAX_TALLIES, Paxos};
+use consensus_simulation::english;
 
 pub const CHOSEN: Kind = Kind {
     id: "paxos-chosen",

@@ -9,8 +9,8 @@ use crate::teaching::practice::Kind;
 use crate::teaching::practice::moment::{MAX_ENTRIES, Moment, log_entries};
 use crate::teaching::practice::question::{Posed, Question, Row, Table, labels};
 use crate::teaching::topics;
-use consensus_engine::protocol::{LogEntry, Protocol};
-use consensus_engine::protocols::raft::{Raft, RaftMessage};
+use consensus_protocols::protocol::{LogEntry, Protocol};
+use consensus_protocols::protocols::raft::{Raft, RaftMessage};
 use std::cmp::Ordering::{Equal, Greater, Less};
 
 pub const APPEND: Kind = Kind {

@@ -10,10 +10,10 @@ use crate::teaching::practice::question::{Posed, Question, Row, Table, labels};
 use crate::teaching::practice::run::{NODES, QUORUM};
 use crate::teaching::practice::{Kind, positions};
 use crate::teaching::topics;
-use consensus_engine::protocol::{Inspect, LogEntry, NodeId, Protocol};
-use consensus_engine::protocols::raft::{Raft, RaftMessage};
-use consensus_engine::sorting::CompactSort;
 use consensus_position::{Leader, Position};
+use consensus_protocols::protocol::{Inspect, LogEntry, NodeId, Protocol};
+use consensus_protocols::protocols::raft::{Raft, RaftMessage};
+use consensus_simulation::sorting::CompactSort;
 
 pub const COMMIT: Kind = Kind {
     id: "raft-commit",

@@ -9,10 +9,10 @@ use crate::teaching::practice::question::{Posed, Question, Row, Table, indexes_w
 use crate::teaching::practice::run::{NODES, QUORUM};
 use crate::teaching::practice::{Kind, positions};
 use crate::teaching::topics;
-use consensus_engine::english;
-use consensus_engine::protocol::{LogEntry, NodeId, Protocol};
-use consensus_engine::protocols::raft::{Raft, RaftMessage};
 use consensus_position::Position;
+use consensus_protocols::protocol::{LogEntry, NodeId, Protocol};
+use consensus_protocols::protocols::raft::{Raft, RaftMessage};
+use consensus_simulation::english;
 
 pub const ELECTABLE: Kind = Kind {
     id: "raft-electable",

@@ -8,8 +8,8 @@ use crate::teaching::practice::Kind;
 use crate::teaching::practice::moment::{MAX_ENTRIES, Moment, log_entries};
 use crate::teaching::practice::question::{Posed, Question, Row, Table, labels, yes_or_no};
 use crate::teaching::topics;
-use consensus_engine::protocol::Protocol;
-use consensus_engine::protocols::raft::{Raft, RaftMessage};
+use consensus_protocols::protocol::Protocol;
+use consensus_protocols::protocols::raft::{Raft, RaftMessage};
 
 pub const VOTE: Kind = Kind {
     id: "raft-vote",

@@ -4,7 +4,7 @@ use super::LogsBuilder;
 use crate::protocols::logs::columns::{self, MIN_CAPACITY};
 use crate::state::entry_status::EntryStatus;
 use crate::state::node_log::NodeLog;
-use consensus_engine::protocol::Command;
+use consensus_protocols::protocol::Command;
 use indexmap::IndexSet;
 
 /// The number of entries of a log that are searched for a named command, or for an entry that will be replaced.

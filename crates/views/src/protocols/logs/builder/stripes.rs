@@ -9,7 +9,7 @@ use crate::state::cluster::Side;
 use crate::state::entry_status::EntryStatus;
 use crate::state::node_log::NodeLog;
 use crate::state::run;
-use consensus_engine::protocol::{Command, LogEntry, NodeId, Problem};
+use consensus_protocols::protocol::{Command, LogEntry, NodeId, Problem};
 use std::rc::Rc;
 
 /// The log of a node, or of a Byzantine node's second twin.

@@ -5,10 +5,10 @@ use super::{ACCEPTED, ACCEPTED_IN, Acceptor, Attempt, BALLOT, DECIDED, PHASE, PR
 use crate::colour::Label;
 use crate::protocols::past::NodeState;
 use crate::state::run;
-use consensus_engine::protocol::{NodeId, NodeSet, Value};
-use consensus_engine::protocols::ballot::Ballot;
-use consensus_engine::protocols::paxos::owners::Owners as BallotOwners;
-use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
+use consensus_protocols::protocol::{NodeId, NodeSet, Value};
+use consensus_protocols::protocols::ballot::Ballot;
+use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
+use consensus_simulation::simulation::{MessageRecord, MessageStatus, World};
 use std::collections::BTreeMap;
 
 /// Returns the label of the value in `variable`, if it holds one.

@@ -3,9 +3,9 @@
 
 use super::super::opening::Opening;
 use consensus_engine::evaluation;
-use consensus_engine::scenario::{Condition, Scheduler};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::{Event, EventKind, Random, World};
+use consensus_simulation::scenario::{Condition, Scheduler};
+use consensus_simulation::simulation::{Event, EventKind, Random, World};
 use consensus_views::english;
 use serde_json::{Value, json};
 

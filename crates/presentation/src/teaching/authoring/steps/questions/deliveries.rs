@@ -13,11 +13,11 @@ use super::delivery_history::{
     has_restart, nodes, recent_items,
 };
 use super::{Answers, Candidate, Choice, count_phrase};
-use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::World;
 use consensus_player::player::status::PlaybackStatus;
 use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_protocols::protocol::{Command, NodeId, NodeSet, Problem};
+use consensus_simulation::simulation::World;
 use consensus_views::english;
 use consensus_views::protocols::picture::Picture;
 use indexmap::IndexSet;

@@ -3,8 +3,8 @@
 
 use super::Choice;
 use super::continuation::Continuation;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::state::names::name_value;
 use indexmap::IndexSet;
 use serde_json::{Value, json};
@@ -22,7 +22,7 @@ pub(super) struct Item {
 }
 
 impl Item {
-    pub(super) fn of(value: consensus_engine::protocol::Value, world: &World) -> Item {
+    pub(super) fn of(value: consensus_protocols::protocol::Value, world: &World) -> Item {
         Item { value: world.values().show(value), name: format!("“{}”", name_value(value, world)) }
     }
 

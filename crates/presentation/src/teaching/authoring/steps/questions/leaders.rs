@@ -4,8 +4,8 @@
 
 use super::continuation::Continuation;
 use super::{Answers, Candidate, Choice, count_phrase};
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::{LeadershipInterval, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::simulation::{LeadershipInterval, World};
 use consensus_views::english;
 use serde_json::json;
 

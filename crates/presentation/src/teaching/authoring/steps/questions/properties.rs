@@ -2,7 +2,7 @@
 
 use super::continuation::{Continuation, until_event};
 use super::{Answers, Candidate, Choice};
-use consensus_engine::properties::Status;
+use consensus_simulation::properties::Status;
 use consensus_views::state::names::name_commands;
 use serde_json::{Value, json};
 

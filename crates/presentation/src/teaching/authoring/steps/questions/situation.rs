@@ -3,9 +3,9 @@
 
 use super::super::texts::MAX_WORDS;
 use super::super::words::cluster;
-use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::scenario::Scheduler;
-use consensus_engine::simulation::{Event, EventKind, World};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::scenario::Scheduler;
+use consensus_simulation::simulation::{Event, EventKind, World};
 use consensus_views::english;
 use indexmap::IndexSet;
 
