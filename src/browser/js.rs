@@ -17,7 +17,7 @@ pub mod workbench;
 
 use crate::browser::platform::checker::{self, Finding, Job, Question, Update};
 use consensus_engine::session::Session;
-use consensus_presentation::position::runs;
+use consensus_position::runs;
 use consensus_simulation::scenario::{Action, Condition, ENGINE, Scenario, link};
 use consensus_simulation::simulation::Options;
 use consensus_simulation::trace::JsonLines;

@@ -4,7 +4,7 @@
 
 use consensus_figures::spacetime::clocks::ClockKind;
 use consensus_narration::details::Details;
-use consensus_player::compare::{FaultChoice, Kind};
+use consensus_presentation::compare::{FaultChoice, Kind};
 use consensus_protocols::protocol::NodeId;
 
 /// How a run is shown.

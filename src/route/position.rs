@@ -3,7 +3,7 @@
 //! The fragment is `#position=…`. A trailing `&ask` hides the analysis, so that the position can be set as a question.
 
 use super::Page;
-use consensus_presentation::position::address;
+use consensus_position::address;
 
 const ASK: &str = "ask";
 

@@ -3,7 +3,7 @@
 use super::*;
 use consensus_engine::learning::Lesson;
 use consensus_narration::details::Details;
-use consensus_player::compare::{FaultChoice, Kind};
+use consensus_presentation::compare::{FaultChoice, Kind};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::Recording;
 use consensus_views::setup;

@@ -1,4 +1,4 @@
-// A phone and a screen reader get what a question rests on. `tests/integration/presentation/evidence.rs` checks every step and slide.
+// A phone and a screen reader get what a question rests on. `tests/integration/teaching/evidence.rs` checks every step and slide.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertQuiet, eventually, node, nodes, open, press, says, setUp } from "./lib.mjs";

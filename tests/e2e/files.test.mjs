@@ -8,7 +8,7 @@ let stage;
 before(async () => (stage = await setUp()));
 after(() => stage?.tearDown());
 
-const sample = (name) => readFileSync(new URL(`../../tests/integration/engine/files/cases/${name}`, import.meta.url));
+const sample = (name) => readFileSync(new URL(`../../tests/support/testdata/files/${name}`, import.meta.url));
 const run = sample("bom.csv").toString().match(/#v2\.[\w-]+/)[0];
 const upload = (page, content) =>
   page.locator("input[type=file]").setInputFiles({ name: "file", mimeType: "text/plain", buffer: Buffer.from(content) });

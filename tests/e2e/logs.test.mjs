@@ -61,7 +61,7 @@ test("one file for each node of any protocol becomes a diagram, and nothing is u
   await page.context().close();
 });
 
-const example = readFileSync(new URL("../../crates/figures/logs/raft-two-votes.log", import.meta.url), "utf8");
+const example = readFileSync(new URL("../../addons/audit/logs/raft-two-votes.log", import.meta.url), "utf8");
 
 test("a suspicion names its guess, and a log whose commits stop gets the facts", async () => {
   const page = await open(stage, { address: "?page=logs" });

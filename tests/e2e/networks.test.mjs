@@ -57,7 +57,7 @@ test("each pair is the same run, whichever is chosen first", async () => {
   await page.context().close();
 });
 
-// `tests/integration/player/networks.rs` checks the other protocols.
+// `tests/integration/presentation/networks.rs` checks the other protocols.
 test("Raft's log grows, stalls because of the network alone, and recovers", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
   await pick(page, "protocol", "raft");

@@ -196,7 +196,7 @@ test("protocol, nodes and network are chosen in two clicks each", async () => {
   await pick("7 nodes", /^25\b/, /on 25 nodes/);
   await eventually(async () => assert.equal(await nodes(page, /^n\d+/).count(), 25));
   await pick("25 nodes", /^3\b/, /on 3 nodes/);
-  // A chosen protocol runs. `tests/integration/player/networks.rs` plays all of them.
+  // A chosen protocol runs. `tests/integration/presentation/networks.rs` plays all of them.
   await button(run(page), "FloodSet").click();
   const protocols = await page.getByRole("dialog").locator("button[aria-pressed]:not(#protocol-own) b").allInnerTexts();
   assert(protocols.length >= 11, protocols.join());

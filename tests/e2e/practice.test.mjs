@@ -10,7 +10,7 @@ after(() => stage?.tearDown());
 
 /** The questions as native code computes them. */
 const pinned = [
-  ...readFileSync(new URL("../../tests/integration/presentation/practice.txt", import.meta.url), "utf8").matchAll(/^(\S+) (\d): (.*) (\[.*\])$/gm),
+  ...readFileSync(new URL("../../tests/integration/teaching/practice.txt", import.meta.url), "utf8").matchAll(/^(\S+) (\d): (.*) (\[.*\])$/gm),
 ].map(([, kind, seed, ask, answer]) => ({ kind, seed, ask, answer: JSON.parse(answer) }));
 
 const answers = (page) => page.locator(".answers");

@@ -45,7 +45,10 @@
 pub mod comparison;
 pub mod evaluation;
 pub mod learning;
+pub mod missing_progress;
 pub mod session;
+pub mod steps;
+pub mod unmet_goal;
 
 pub use consensus_checker::swarm;
 pub use consensus_protocols::protocol::{self, NodeId, Protocol};

@@ -13,6 +13,5 @@
 
 pub mod drawing;
 pub mod figure;
-pub mod message_log;
 pub mod spacetime;
 pub mod thumbnail;

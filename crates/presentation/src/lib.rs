@@ -1,8 +1,8 @@
 //! Turns a simulated run of a consensus protocol into views, narration and figures. The results are plain data, so the
 //! crate needs no browser.
 //!
-//! It re-exports the stable items of the internal crates `views`, `narration`, `stage`, `player` and `figures`, and
-//! adds the teaching features: start in `teaching/` for courses, practice questions and marking.
+//! [`player`] plays, pauses and seeks, and returns a [`view`] for each frame. The modules that the table below omits are
+//! internal. Each provides the data of one panel or dialog of the page, and keeps its text in a `words` submodule.
 //!
 //! ```
 //! use consensus_engine::{scenario::Scenario, session::Session};
@@ -34,21 +34,21 @@
 //! | [`view`] | Everything that the page shows at one moment. |
 //! | [`glossary`] | The terms of the field, with their definitions. |
 
-// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so that build is left empty.
+// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so it is empty in that build.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-#[doc(inline)]
-pub use {
-    consensus_figures::figure,
-    consensus_narration::beats,
-    consensus_player::{glossary, player, view},
-};
-
+pub mod check;
+pub mod clients;
+pub mod compare;
+pub mod controls;
 pub mod forms;
-pub mod position;
-mod teaching;
+pub mod glossary;
+pub mod map;
+pub mod network_panel;
+pub mod player;
+pub mod scenario_list;
+pub mod timeline;
+pub mod view;
 
-pub mod scenarios;
-pub mod search;
-pub mod workbench;
-pub use teaching::{authoring, collection, deck, homework, learning, marks, outline, practice, record, topics};
+#[doc(inline)]
+pub use {consensus_figures::figure, consensus_narration::beats};

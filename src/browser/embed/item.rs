@@ -10,7 +10,7 @@ use crate::browser::play::actions::screens::{set_screen, show_run_on};
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::Run;
 use crate::route::{Destination, Layout, Page};
-use consensus_player::player::Player;
+use consensus_presentation::player::Player;
 use consensus_simulation::scenario::Recording;
 use consensus_views::labels::host as words;
 use std::rc::Rc;

@@ -17,9 +17,13 @@ use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
 use consensus_engine::comparison::ComparisonError;
 use consensus_narration::command;
-use consensus_player::compare::{Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words};
-use consensus_player::compare::{headline, missed_fault, missed_faults, omitted_faults, row_order, run_conditions};
-use consensus_player::network_panel;
+use consensus_presentation::compare::{
+    Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words,
+};
+use consensus_presentation::compare::{
+    headline, missed_fault, missed_faults, omitted_faults, row_order, run_conditions,
+};
+use consensus_presentation::network_panel;
 use consensus_protocols::protocol::growing_timeouts;
 use yew::prelude::*;
 

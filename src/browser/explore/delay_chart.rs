@@ -6,8 +6,8 @@ use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::show_network;
 use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::playback::Playback;
-use consensus_player::network_panel::sweep::{DELAYS_MS, Group, Outcome, Series, Sweep};
-use consensus_player::network_panel::{chart_words, words};
+use consensus_presentation::network_panel::sweep::{DELAYS_MS, Group, Outcome, Series, Sweep};
+use consensus_presentation::network_panel::{chart_words, words};
 use consensus_views::geometry::px;
 use yew::prelude::*;
 

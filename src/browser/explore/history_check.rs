@@ -2,8 +2,8 @@
 
 use crate::browser::platform::checker::{Checker, Finding, Job, Question, Update};
 use crate::browser::widgets::field::{Content, TextField};
-use consensus_player::clients::history_file::JudgedHistory;
-use consensus_player::clients::words;
+use consensus_presentation::clients::history_file::JudgedHistory;
+use consensus_presentation::clients::words;
 use consensus_simulation::properties::linearizable::{Options, Order, Progress};
 use std::rc::Rc;
 use web_sys::HtmlSelectElement;

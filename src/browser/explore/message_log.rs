@@ -9,7 +9,7 @@ use crate::browser::widgets::file::{Files, OpenFiles, ReadError};
 use crate::browser::widgets::link::{self, Link};
 use crate::browser::widgets::paste_box::PasteBox;
 use crate::route::Destination;
-use consensus_figures::message_log::{self, Naming, OpenError, Opened, words};
+use consensus_audit::message_log::{self, Naming, OpenError, Opened, words};
 use events::{Events, SharedLog};
 use std::cell::RefCell;
 use std::collections::BTreeMap;

@@ -1,7 +1,7 @@
 //! A histogram of the round in which Ben-Or's protocol decides, over runs with many seeds.
 
 use crate::browser::platform::checker::Rounds;
-use consensus_player::check::words;
+use consensus_presentation::check::words;
 use yew::prelude::*;
 
 /// Renders the table: a row for each round, and one for undecided runs.

@@ -10,11 +10,11 @@ use crate::browser::widgets::filter;
 use crate::route::{Filter, Page};
 use consensus_figures::thumbnail::{Pictures, Thumbnail as Picture};
 use consensus_narration::moment::first_sentence;
-use consensus_presentation::scenarios::words;
-use consensus_presentation::topics;
+use consensus_presentation::scenario_list as words;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::library::{self, GROUPS};
 use consensus_simulation::scenario::{Scenario, bounds};
+use consensus_teaching::topics;
 use std::rc::Rc;
 use yew::prelude::*;
 

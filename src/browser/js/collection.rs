@@ -3,7 +3,7 @@
 
 use super::read_text_or_json;
 use crate::browser::platform::files;
-use consensus_presentation::collection::FileLocation;
+use consensus_teaching::collection::FileLocation;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 

@@ -5,9 +5,9 @@
 use super::options::Options;
 use super::workbench::{self, field, json_to_js};
 use super::{grade, js_error, table};
-use consensus_presentation::marks::{programs, report};
 use consensus_simulation::english;
-use consensus_workbench::submission::{self, Submission};
+use consensus_teaching::marks::{programs, report};
+use consensus_teaching::submission::{self, Submission};
 use js_sys::{Array, Function};
 use serde_json::json;
 use wasm_bindgen::prelude::*;

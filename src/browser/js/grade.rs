@@ -6,9 +6,9 @@
 use super::options::Options;
 use super::{collection, js_error, read_text, read_text_or_json, table, to_js};
 use crate::browser::platform::address;
-use consensus_engine::learning::class;
-use consensus_presentation::homework::{Assignment, ClassList, Handout, Source, Student};
-use consensus_presentation::marks::{Submissions, columns, report, terminal, words};
+use consensus_teaching::class;
+use consensus_teaching::homework::{Assignment, ClassList, Handout, Source, Student};
+use consensus_teaching::marks::{Submissions, columns, report, terminal, words};
 use js_sys::Reflect;
 use serde_json::json;
 use std::cell::Cell;

@@ -4,7 +4,7 @@
 //! node. The report says whether the protocol can reach that state, and links to simulated runs as evidence.
 
 use super::{js_error, read_text, to_js};
-use consensus_presentation::position::report::Report;
+use consensus_position::report::Report;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen(typescript_custom_section)]

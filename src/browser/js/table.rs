@@ -5,10 +5,10 @@
 
 use super::options::Options;
 use super::{is_binary, js_error};
-use consensus_engine::learning::class::{Role, Table};
-use consensus_presentation::homework::ClassList;
-use consensus_presentation::marks::columns;
-use consensus_presentation::marks::worksheet::{Points, Policy, Worksheet};
+use consensus_teaching::class::{Role, Table};
+use consensus_teaching::homework::ClassList;
+use consensus_teaching::marks::columns;
+use consensus_teaching::marks::worksheet::{Points, Policy, Worksheet};
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 

@@ -8,7 +8,9 @@ use super::options::Options;
 use super::{Run, js_error, read_text, read_text_or_json, table};
 use consensus_protocols::erased::program::{ProgramFailure, Source};
 use consensus_simulation::scenario::{link, program};
-use consensus_workbench::{self as workbench, Exercise, Scope, TrialOptions, submission};
+use consensus_teaching::submission;
+use consensus_workbench as workbench;
+use consensus_workbench::{Exercise, Scope, TrialOptions};
 use js_sys::{Date, JSON, Reflect};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
@@ -229,7 +231,7 @@ impl Run {
         if !activity.changes.is_empty() {
             json["changes"] = Value::from(activity.changes);
         }
-        if let Some((name, sentence)) = workbench::broken_rule(world) {
+        if let Some((name, sentence)) = world.broken_rule() {
             json["brokenRule"] = json!({ "name": name, "sentence": sentence });
         }
         if let Some(failure) = world.failure() {

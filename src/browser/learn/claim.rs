@@ -6,9 +6,9 @@ use crate::browser::platform::checker::{Checker, Finding, Job, Question, Update}
 use crate::browser::platform::context::use_app_context;
 use consensus_engine::learning::challenge::Challenge;
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
-use consensus_player::check::words;
-use consensus_presentation::learning::course::{Attempt, Why};
-use consensus_presentation::learning::words::POSSIBLE;
+use consensus_presentation::check::words;
+use consensus_teaching::learning::course::{Attempt, Why};
+use consensus_teaching::learning::words::POSSIBLE;
 use yew::prelude::*;
 
 /// Starts checking the claim that `challenge` is impossible. `progress` receives the number of states visited so far.

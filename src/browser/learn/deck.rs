@@ -7,9 +7,9 @@ use crate::browser::navigation::state::{Screen, ScreenState, WorkbenchStatus};
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::run::Run;
 use consensus_narration::headline::Headline;
-use consensus_player::player::Player;
-use consensus_presentation::deck::{Deck, SlideLocation, shows_own_words, under_title};
-use consensus_presentation::deck::{Entry, words};
+use consensus_presentation::player::Player;
+use consensus_teaching::deck::{Deck, SlideLocation, shows_own_words, under_title};
+use consensus_teaching::deck::{Entry, words};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -17,10 +17,10 @@ use crate::route::{Destination, Page, Route};
 use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_presentation::collection::Part;
-use consensus_presentation::deck::{AnySlide, Deck};
-use consensus_presentation::learning::words::DONE;
-use consensus_presentation::outline::words;
+use consensus_teaching::collection::Part;
+use consensus_teaching::deck::{AnySlide, Deck};
+use consensus_teaching::learning::words::DONE;
+use consensus_teaching::outline::words;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use crate::browser::navigation::sections;
 use crate::browser::platform::dom;
 use crate::browser::widgets::link::{self, Link};
 use crate::route::Destination;
-use consensus_player::glossary::{self, Entry, words};
+use consensus_presentation::glossary::{self, Entry, words};
 use std::rc::Rc;
 use yew::prelude::*;
 

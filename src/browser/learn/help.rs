@@ -8,11 +8,11 @@ use crate::browser::platform::dom;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::Run;
 use crate::browser::widgets::glossary::Explained;
-use consensus_player::player::Player;
-use consensus_player::view::View;
-use consensus_presentation::learning::help::{Move, Offer, moves};
-use consensus_presentation::learning::rejection;
-use consensus_presentation::learning::words;
+use consensus_presentation::player::Player;
+use consensus_presentation::view::View;
+use consensus_teaching::learning::help::{Move, Offer, moves};
+use consensus_teaching::learning::rejection;
+use consensus_teaching::learning::words;
 use yew::prelude::*;
 
 /// The simulated time between checks for a dead end during playback. A check is costly, as it may replay the run.

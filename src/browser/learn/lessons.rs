@@ -17,11 +17,12 @@ use crate::browser::widgets::file::OpenBytes;
 use crate::browser::widgets::filter;
 use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Filter, Page};
-use consensus_engine::learning::{Challenge, Lesson, class};
-use consensus_presentation::homework::words::CHANGED_SINCE;
-use consensus_presentation::learning::words;
-use consensus_presentation::record::progress::{next_lesson, to_retry};
-use consensus_presentation::{record, topics};
+use consensus_engine::learning::{Challenge, Lesson};
+use consensus_teaching::class;
+use consensus_teaching::homework::words::CHANGED_SINCE;
+use consensus_teaching::learning::words;
+use consensus_teaching::record::progress::{next_lesson, to_retry};
+use consensus_teaching::{record, topics};
 use std::rc::Rc;
 use yew::prelude::*;
 

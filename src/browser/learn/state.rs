@@ -2,8 +2,8 @@
 
 use crate::browser::platform::context::store;
 use crate::route::Destination;
-use consensus_presentation::learning::right_answer::RightAnswer;
-use consensus_presentation::practice::Kind;
+use consensus_teaching::learning::right_answer::RightAnswer;
+use consensus_teaching::practice::Kind;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Default)]

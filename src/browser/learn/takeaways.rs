@@ -5,8 +5,8 @@ use crate::browser::library::courses::{self, Course};
 use crate::browser::widgets::glossary::Explained;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::Takeaway;
-use consensus_presentation::learning::subject;
-use consensus_presentation::learning::words;
+use consensus_teaching::learning::subject;
+use consensus_teaching::learning::words;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,10 +3,10 @@
 //! The table is identified by a fingerprint, and its rows by their indexes. No name, ID or answer is stored.
 
 use crate::browser::platform::storage;
-use consensus_engine::learning::class::Mark;
-use consensus_presentation::homework::Assignment;
-use consensus_presentation::marks::worksheet::Policy;
 use consensus_protocols::fingerprint;
+use consensus_teaching::class::Mark;
+use consensus_teaching::homework::Assignment;
+use consensus_teaching::marks::worksheet::Policy;
 use serde::{Deserialize, Serialize};
 
 /// A lecturer's decisions on one table.

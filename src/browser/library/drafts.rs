@@ -5,7 +5,7 @@
 
 use crate::browser::platform::storage::{self, Durability};
 use consensus_engine::learning::Challenge;
-use consensus_presentation::authoring::{Draft, History, Kind};
+use consensus_teaching::authoring::{Draft, History, Kind};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;

@@ -4,10 +4,10 @@ use super::courses::store;
 use crate::browser::platform::storage::{self, Durability};
 use consensus_engine::learning::grade::belongs;
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_presentation::homework::student_of;
-use consensus_presentation::record::Record;
-use consensus_presentation::record::progress::finish_if_complete;
 use consensus_simulation::scenario::link;
+use consensus_teaching::homework::student_of;
+use consensus_teaching::record::Record;
+use consensus_teaching::record::progress::finish_if_complete;
 use std::rc::Rc;
 
 /// The storage key of the record. `store` scopes it to the current course.

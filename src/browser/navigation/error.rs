@@ -3,17 +3,17 @@
 use crate::browser::library::courses::LoadError;
 use crate::browser::platform::files::JavaScriptError;
 use consensus_engine::learning::DocumentError;
-use consensus_engine::learning::class::TableError;
-use consensus_player::clients::history_file::HistoryFileError;
-use consensus_player::player::StartError;
-use consensus_presentation::authoring::challenge::ChallengeError;
-use consensus_presentation::authoring::{self, DraftError, SaveError};
-use consensus_presentation::homework::{self, HandoutError, StudentIdError};
-use consensus_presentation::outline::{self, CourseError, StudentsCopyError};
-use consensus_presentation::{deck, learning, marks, practice};
+use consensus_presentation::clients::history_file::HistoryFileError;
+use consensus_presentation::player::StartError;
 use consensus_protocols::protocol::SettingsError;
 use consensus_simulation::input::FileError;
 use consensus_simulation::scenario::{JsonError, RecordingError, ScenarioError};
+use consensus_teaching::authoring::challenge::ChallengeError;
+use consensus_teaching::authoring::{self, DraftError, SaveError};
+use consensus_teaching::class::TableError;
+use consensus_teaching::homework::{self, HandoutError, StudentIdError};
+use consensus_teaching::outline::{self, CourseError, StudentsCopyError};
+use consensus_teaching::{deck, learning, marks, practice};
 use consensus_views::labels;
 use consensus_workbench::ExerciseError;
 

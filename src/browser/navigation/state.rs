@@ -3,23 +3,23 @@
 //! The *playground* is the main screen with a freely controlled run, and the *workbench* is the editor for user-written
 //! protocols.
 
-pub use consensus_presentation::learning::course::{Activity, LessonProgress};
+pub use consensus_teaching::learning::course::{Activity, LessonProgress};
 
 use crate::browser::library::drafts::Key;
 use crate::browser::platform::context::store;
 use crate::route::{Destination, Layout, Page, Route};
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_player::clients::history_file::JudgedHistory;
-use consensus_player::player::Player;
-use consensus_player::view::View;
-use consensus_presentation::deck::SlideLocation;
-use consensus_presentation::homework::{Sheet, Source};
-use consensus_presentation::learning::course::Attempt;
-use consensus_presentation::learning::subject;
-use consensus_presentation::marks::Class;
-use consensus_presentation::practice::Kind;
+use consensus_presentation::clients::history_file::JudgedHistory;
+use consensus_presentation::player::Player;
+use consensus_presentation::view::View;
 use consensus_simulation::scenario::Recording;
 use consensus_stage::detail::Detail;
+use consensus_teaching::deck::SlideLocation;
+use consensus_teaching::homework::{Sheet, Source};
+use consensus_teaching::learning::course::Attempt;
+use consensus_teaching::learning::subject;
+use consensus_teaching::marks::Class;
+use consensus_teaching::practice::Kind;
 use serde_json::Value;
 use std::rc::Rc;
 
@@ -57,11 +57,11 @@ pub enum Overlay {
     /// The workbench's code templates.
     Templates,
     /// The questions that a lecturer can ask at this moment.
-    Ask(Rc<consensus_presentation::authoring::steps::questions::Offer>),
+    Ask(Rc<consensus_teaching::authoring::steps::questions::Offer>),
     /// The confirmation that a lesson step or slide was added: the draft's key and the new item's index.
     Added(Key, usize),
     /// The theorem and the runs for one cell of the table of protocols and network models.
-    Square(consensus_player::map::Square),
+    Square(consensus_presentation::map::Square),
     /// The figure export dialog for a *position*: a cluster state that the user has typed in.
     PositionFigure,
     /// The dialog that turns a position into a question for students.

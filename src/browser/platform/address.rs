@@ -5,7 +5,7 @@
 
 use super::{results, storage};
 use crate::route::{Context, Destination, Route};
-use consensus_presentation::homework::Student;
+use consensus_teaching::homework::Student;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};

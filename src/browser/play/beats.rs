@@ -4,7 +4,7 @@
 use super::run::{Run, RunHandlers};
 use crate::browser::platform::context::AppContext;
 use consensus_narration::beats::words;
-use consensus_presentation::deck::shows_own_words;
+use consensus_teaching::deck::shows_own_words;
 use yew::prelude::*;
 
 /// The maximum number of earlier beats that [`trail`] lists.

@@ -1,8 +1,8 @@
 //! Computes the FLP scheduler's plans between frames, and shows the progress with a button that cancels the work.
 
 use crate::browser::platform::dom;
-use consensus_player::check::words;
-use consensus_player::player::Planning;
+use consensus_presentation::check::words;
+use consensus_presentation::player::Planning;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -3,8 +3,8 @@
 use crate::browser::navigation::state::ScreenState;
 use consensus_figures::figure::has_storyboard;
 use consensus_figures::figure::{Figure, FigureError, Options, Request};
-use consensus_player::player::Player;
-use consensus_player::player::outcome;
+use consensus_presentation::player::Player;
+use consensus_presentation::player::outcome;
 
 /// Renders the requested figure. If the visitor has chosen one node's perspective, it shows only what that node knows.
 pub fn figure(player: &Player, request: Request) -> Result<String, FigureError> {

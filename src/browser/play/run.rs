@@ -1,8 +1,8 @@
 //! [`Run`], the immutable snapshot from which components render, and what the screen around a run passes in.
 
 use crate::browser::platform::context::{AppContext, store};
-use consensus_player::player::Player;
-use consensus_player::view::View;
+use consensus_presentation::player::Player;
+use consensus_presentation::view::View;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::World;

@@ -30,7 +30,7 @@ use crate::browser::platform::dom;
 use crate::browser::play::run::use_run;
 use columns::use_name_width;
 use consensus_narration::command::CommandView;
-use consensus_player::controls::menu::Target;
+use consensus_presentation::controls::menu::Target;
 use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_stage::detail::{Detail, Topic};
 use consensus_stage::evidence::Evidence;

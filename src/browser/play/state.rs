@@ -4,7 +4,7 @@ use super::planning::PlanningJob;
 use super::playback::Playback;
 use crate::browser::platform::context::{AppContext, store};
 use consensus_checker::checker::lookahead::LookaheadReport;
-use consensus_player::view::View;
+use consensus_presentation::view::View;
 use consensus_simulation::scenario::{Recording, Scenario};
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::Run;
-use consensus_player::player::{Announcement, Announcer};
+use consensus_presentation::player::{Announcement, Announcer};
 use yew::prelude::*;
 
 /// How long a line must stay in the region. Browsers report changes to a screen reader only a few times per second.

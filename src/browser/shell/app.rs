@@ -34,7 +34,7 @@ use crate::browser::widgets::notice::use_notice;
 use crate::browser::workbench::screen;
 use crate::browser::workbench::state::WorkbenchState;
 use crate::route::Destination;
-use consensus_presentation::learning::course::Wanted;
+use consensus_teaching::learning::course::Wanted;
 use gloo::utils::document;
 use yew::prelude::*;
 use yewdux::use_store_value;

@@ -16,7 +16,7 @@ use crate::browser::platform::dom::{self, has_no_focus};
 use crate::browser::play::run::Run;
 use crate::browser::widgets::glossary;
 use consensus_engine::learning::lesson::{Answers, Exercise};
-use consensus_presentation::learning::course::Why;
+use consensus_teaching::learning::course::Why;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, document_element};

@@ -19,10 +19,10 @@ use crate::browser::teach::state::Authoring;
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::Pane;
 use consensus_narration::details::{self, Details};
-use consensus_player::compare::Kind;
-use consensus_player::player::goal::{GOALS, Goal};
-use consensus_player::timeline;
 use consensus_position::Position;
+use consensus_presentation::compare::Kind;
+use consensus_presentation::player::goal::{GOALS, Goal};
+use consensus_presentation::timeline;
 use consensus_protocols::protocol::Problem;
 use consensus_views::labels::dialog as words;
 use consensus_views::setup;
@@ -83,7 +83,7 @@ fn feature_list(cx: &AppContext, run: &Run, state: &ScreenState) -> Html {
         let onclick = cx.on_with(Pane::Compare(*kind), show_pane);
         html! {
             <li>
-                <button type="button" id="compare" {onclick}>{ consensus_player::compare::words::OPEN }</button>
+                <button type="button" id="compare" {onclick}>{ consensus_presentation::compare::words::OPEN }</button>
             </li>
         }
     };

@@ -21,7 +21,7 @@ use crate::browser::widgets::notice::notice_line;
 use crate::browser::workbench::screen;
 use crate::route::{Destination, Page, Route};
 use consensus_engine::learning::lesson::Exercise;
-use consensus_presentation::learning;
+use consensus_teaching::learning;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -18,12 +18,12 @@ use crate::browser::widgets::field::{self, Report, TextField};
 use crate::route::Page;
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::challenge::Solution;
-use consensus_presentation::authoring::Draft;
-use consensus_presentation::authoring::challenge::{self, GROUPS, Goal, Group, Proposal, Review, words};
-use consensus_presentation::authoring::{ChallengeFile, Fields, Limits};
 use consensus_presentation::forms::number::NumberFormat;
-use consensus_presentation::homework::words::ID_FIELD;
 use consensus_simulation::scenario::{Scenario, bounds};
+use consensus_teaching::authoring::Draft;
+use consensus_teaching::authoring::challenge::{self, GROUPS, Goal, Group, Proposal, Review, words};
+use consensus_teaching::authoring::{ChallengeFile, Fields, Limits};
+use consensus_teaching::homework::words::ID_FIELD;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

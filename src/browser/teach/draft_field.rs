@@ -4,8 +4,8 @@
 use crate::browser::library::drafts::{self, Key, edit_draft};
 use crate::browser::platform::dom;
 use crate::browser::widgets::field::{Content, TextField};
-use consensus_presentation::authoring::steps;
-use consensus_presentation::authoring::steps::texts::Field;
+use consensus_teaching::authoring::steps;
+use consensus_teaching::authoring::steps::texts::Field;
 use serde_json::Value;
 use yew::prelude::*;
 

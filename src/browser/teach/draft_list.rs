@@ -3,7 +3,7 @@
 use crate::browser::library::drafts::{self, Key};
 use crate::browser::widgets::link::card;
 use crate::route::Page;
-use consensus_presentation::authoring::{Draft, words};
+use consensus_teaching::authoring::{Draft, words};
 use yew::prelude::*;
 
 /// Renders a link to each draft's editor, and a Restore button for each removed draft.

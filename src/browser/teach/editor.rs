@@ -10,8 +10,8 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::storage::Durability;
 use crate::browser::widgets::field;
 use crate::route::Page;
-use consensus_presentation::authoring::{Draft, Kind, words};
-use consensus_presentation::outline;
+use consensus_teaching::authoring::{Draft, Kind, words};
+use consensus_teaching::outline;
 use yew::prelude::*;
 
 /// Renders the editor for the draft whose `key` is in the URL, or an error if there is no such draft.

@@ -12,10 +12,10 @@ use crate::browser::platform::dom;
 use crate::route::Page;
 use consensus_engine::learning::Grade;
 use consensus_engine::learning::challenge::Solution;
-use consensus_engine::learning::class::{Mark, Role, Table};
 use consensus_engine::learning::grade::grade_claim;
-use consensus_presentation::homework::Assignment;
-use consensus_presentation::marks::{Class, Marking, columns, words};
+use consensus_teaching::class::{Mark, Role, Table};
+use consensus_teaching::homework::Assignment;
+use consensus_teaching::marks::{Class, Marking, columns, words};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -16,10 +16,10 @@ use crate::browser::platform::{address, dom};
 use crate::browser::widgets::file::OpenBytes;
 use crate::browser::widgets::link::Link;
 use crate::route::Page;
-use consensus_engine::learning::class;
-use consensus_presentation::collection::Part;
-use consensus_presentation::position;
-use consensus_presentation::{authoring, marks, outline};
+use consensus_position as position;
+use consensus_teaching::class;
+use consensus_teaching::collection::Part;
+use consensus_teaching::{authoring, marks, outline};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -5,8 +5,8 @@ use crate::browser::library::courses::Course;
 use crate::route::{Pane, Route};
 use consensus_engine::learning::deck::Run;
 use consensus_figures::figure::{self, Request};
-use consensus_presentation::deck::{AnySlide, PrintedSlide, words};
-use consensus_presentation::practice::{Kind, Question};
+use consensus_teaching::deck::{AnySlide, PrintedSlide, words};
+use consensus_teaching::practice::{Kind, Question};
 use yew::prelude::*;
 
 /// Renders the handout. The answers are on a separate sheet, which is printed only if the user expands it.

@@ -3,8 +3,8 @@
 //! A JavaScript module, loaded on demand, builds the file. Errors are messages for the user.
 
 use crate::browser::platform::files::{self, JavaScriptError};
-use consensus_presentation::authoring::Draft;
-use consensus_presentation::collection::names;
+use consensus_teaching::authoring::Draft;
+use consensus_teaching::collection::names;
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;

@@ -1,8 +1,8 @@
 //! Lets a lecturer choose which columns of an uploaded table hold each *role*: the student's ID, name and answer.
 
 use crate::browser::platform::dom;
-use consensus_engine::learning::class::{Role, Table};
-use consensus_presentation::marks::words;
+use consensus_teaching::class::{Role, Table};
+use consensus_teaching::marks::words;
 use consensus_views::english::upper;
 use std::rc::Rc;
 use yew::prelude::*;

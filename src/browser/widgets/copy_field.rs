@@ -3,8 +3,8 @@
 use crate::browser::navigation::sections::words as page_words;
 use crate::browser::platform::{address, download};
 use crate::route::Route;
-use consensus_presentation::learning::words as learning_words;
 use consensus_simulation::scenario::bounds;
+use consensus_teaching::learning::words as learning_words;
 use consensus_views::labels::dialog as words;
 use gloo::utils::window;
 use wasm_bindgen_futures::JsFuture;
@@ -61,7 +61,7 @@ pub fn file_embedding(label: &'static str, json: &str) -> Html {
         <>
             <CopyField {label} text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
             if site.is_none() {
-                <p class="soft">{ consensus_presentation::homework::words::EMBED_FOLDER }</p>
+                <p class="soft">{ consensus_teaching::homework::words::EMBED_FOLDER }</p>
             }
         </>
     }

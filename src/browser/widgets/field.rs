@@ -5,8 +5,8 @@
 //! mean, as after an undo. An invalid text stays, blocks its form, and gets an error when it is left or submitted.
 
 use crate::browser::platform::dom;
-use consensus_presentation::authoring::words;
 use consensus_presentation::forms::number::{NumberError, NumberFormat};
+use consensus_teaching::authoring::words;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 use wasm_bindgen::prelude::*;

@@ -4,9 +4,9 @@ use crate::browser::navigation::router::navigate;
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
 use crate::route::{Filter, Page};
-use consensus_presentation::topics::{TOPICS, Topic, words};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::Scenario;
+use consensus_teaching::topics::{TOPICS, Topic, words};
 use yew::prelude::*;
 
 impl Filter {

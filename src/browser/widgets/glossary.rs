@@ -1,7 +1,7 @@
 //! Highlights glossary terms in the page's text, and shows a term's definition in a pop-up on click or focus.
 
 use crate::browser::platform::dom;
-use consensus_player::glossary::{self, Entry, words};
+use consensus_presentation::glossary::{self, Entry, words};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, document_element, window};
 use std::cell::RefCell;

@@ -28,9 +28,9 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::storage;
 use crate::browser::play::actions::screens::{Autoplay, set_screen};
 use crate::route::Destination;
-use consensus_presentation::workbench::words::not_loaded;
 use consensus_simulation::scenario::program;
 use consensus_workbench::Scope;
+use consensus_workbench::words::not_loaded;
 use std::rc::Rc;
 
 /// Opens the workbench with the program in `shared_run` (a link or a scenario file), or else with the draft.

@@ -17,12 +17,12 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::screens::{Autoplay, resume_playback};
 use crate::browser::play::playback::Playback;
-use consensus_player::player::Player;
-use consensus_presentation::workbench::steps::{self, Step, Steps};
-use consensus_presentation::workbench::violation;
-use consensus_presentation::workbench::words::highlight_label;
+use consensus_presentation::player::Player;
 use consensus_protocols::erased::program::{NO_FAILURE, ProgramFailure};
 use consensus_simulation::scenario::link;
+use consensus_workbench::steps::{self, Step, Steps};
+use consensus_workbench::violation;
+use consensus_workbench::words::highlight_label;
 use consensus_workbench::{Failure, Scope, Stage, Verdict};
 
 /// A failure, and the run that ends in it.

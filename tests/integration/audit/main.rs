@@ -8,6 +8,7 @@ mod dialects;
 mod errors;
 mod innocent;
 mod lab;
+mod message_log;
 mod reading;
 mod renaming;
 mod rules;

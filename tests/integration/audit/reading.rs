@@ -4,7 +4,7 @@ use super::*;
 use consensus_audit::{Kind, MAX_NODES};
 use std::io::Write;
 
-const EXAMPLE: &str = include_str!("../../../crates/figures/logs/raft-two-votes.log");
+const EXAMPLE: &str = include_str!("../../../addons/audit/logs/raft-two-votes.log");
 
 /// Returns the line of the violation, and asserts that reading from memory and from a stream agree on it.
 fn line_of_finding(bytes: &[u8]) -> u32 {

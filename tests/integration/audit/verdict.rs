@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use proptest::sample::Index;
 use test_support::damage::Damage;
 
-const EXAMPLE: &str = include_str!("../../../crates/figures/logs/raft-two-votes.log");
+const EXAMPLE: &str = include_str!("../../../addons/audit/logs/raft-two-votes.log");
 
 /// An unreadable log counts as inconclusive.
 fn verdict(text: &str) -> Verdict {

@@ -7,7 +7,6 @@ mod diagram;
 mod episodes;
 mod errors;
 mod leaders;
-mod positions;
 mod print;
 mod rounds;
 mod slides;
@@ -15,13 +14,14 @@ mod titles;
 
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Kind, Moment, Request};
-use consensus_player::player::status::PlaybackStatus;
-use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_presentation::player::status::PlaybackStatus;
+use consensus_presentation::view::{View, ViewCache, ViewOptions};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Scenario, library};
 use consensus_simulation::simulation::{EventKind, MessageStatus, Options, World};
 use roxmltree::Document;
 use serde_json::json;
+use test_support::figures::{assert_plain, svg_text, texts};
 
 fn shipped(name: &str, until_ms: u64) -> Session {
     let mut session = Session::try_new(library::find(name).expect(name).try_scenario().unwrap()).unwrap();
@@ -43,34 +43,6 @@ fn from(ms: u64) -> Request {
 
 fn spacetime() -> Request {
     Request { kind: Some(Kind::Spacetime), ..Request::default() }
-}
-
-/// Returns the contents of the elements with this name.
-fn texts(svg: &str, name: &str) -> Vec<String> {
-    let document = Document::parse(svg).unwrap();
-    let elements = document.descendants().filter(|node| node.has_tag_name(name));
-    elements.map(|node| node.text().unwrap_or_default().to_owned()).collect()
-}
-
-/// Returns all visible text, joined by spaces.
-fn svg_text(svg: &str) -> String {
-    texts(svg, "text").join(" ")
-}
-
-/// Asserts that `svg` has nothing that a converter could ignore or a browser could run.
-fn assert_plain(svg: &str) {
-    let document = Document::parse(svg).unwrap();
-    for element in document.descendants().filter(|node| node.is_element()) {
-        let name = element.tag_name().name();
-        assert!(["svg", "title", "desc", "g", "rect", "circle", "path", "text"].contains(&name), "{name}");
-        for attribute in element.attributes() {
-            assert!(
-                !["style", "class", "id", "href"].contains(&attribute.name()) && !attribute.name().starts_with("on")
-            );
-            assert!(["var(", "NaN", "inf"].iter().all(|word| !attribute.value().contains(word)), "{attribute:?}");
-        }
-    }
-    assert!(["title", "desc"].iter().all(|name| matches!(&texts(svg, name)[..], [text] if !text.is_empty())));
 }
 
 #[test]

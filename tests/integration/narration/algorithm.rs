@@ -4,8 +4,8 @@
 use consensus_engine::learning::Challenge;
 use consensus_engine::session::Session;
 use consensus_narration::algorithm::*;
-use consensus_player::player::{LineFound, Player};
-use consensus_player::view::ViewOptions;
+use consensus_presentation::player::{LineFound, Player};
+use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocol::SettingValue;
 use consensus_protocols::protocols::{raft, registry};

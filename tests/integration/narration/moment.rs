@@ -3,8 +3,8 @@
 use consensus_engine::session::Session;
 use consensus_narration::headline::Headline;
 use consensus_narration::moment::{self, first_sentence};
-use consensus_player::timeline::status::PlaybackStatus;
-use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_presentation::timeline::status::PlaybackStatus;
+use consensus_presentation::view::{View, ViewCache, ViewOptions};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Verb, library};
 

@@ -4,9 +4,13 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod broadcast;
+mod broadcast_diagram;
+mod editor;
+mod figures;
 mod moment;
 mod notations;
 mod paxos;
 mod raft;
+mod runs;
 mod script;
 mod text;

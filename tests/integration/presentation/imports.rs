@@ -2,7 +2,8 @@
 
 use consensus_protocols::protocols::registry;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use test_support::sources;
 
 /// The path of a module, such as `["stage", "layout"]`.
 type Module = Vec<String>;
@@ -96,7 +97,7 @@ fn is_in_cycle(module: &Module, imports: &BTreeMap<Module, BTreeSet<Module>>) ->
 #[test]
 fn no_files_import_each_other_in_a_cycle() {
     let mut in_cycles = Vec::new();
-    for folder in crate::source_folders() {
+    for folder in sources::folders() {
         let imports = imports(&folder);
         assert!(imports.values().flatten().count() > 20, "{folder:?}");
         let modules = imports.keys().filter(|module| is_in_cycle(module, &imports));
@@ -127,4 +128,15 @@ fn a_part_of_the_page_imports_only_from_lower_layers() {
             assert!(other[1] == module[1] || layer(other) < layer(module), "{module:?} imports {other:?}");
         }
     }
+}
+
+#[test]
+fn only_the_command_line_imports_an_add_on() {
+    let name_of = |package: PathBuf| format!("consensus-{}", package.file_name().unwrap().display());
+    let add_ons = Vec::from_iter(sources::packages("addons").map(name_of));
+    let importers = sources::packages("crates").filter(|package| {
+        let manifest = std::fs::read_to_string(package.join("Cargo.toml")).unwrap();
+        manifest.contains("addons/") || add_ons.iter().any(|add_on| manifest.contains(add_on))
+    });
+    assert_eq!(Vec::from_iter(importers.map(name_of)), ["consensus-cli"]);
 }

@@ -6,16 +6,14 @@ use std::path::{Path, PathBuf};
 /// Paths outside the protocols' folders that may name a protocol. They choose one for their content, name a kind of
 /// position, or hold a released table.
 const ALLOWED_PATHS: &[&str] = &[
-    "/released/",
     "crates/simulation/src/scenario/link_v1.rs",
-    "crates/player/src/glossary/",
+    "crates/presentation/src/glossary/",
     "crates/narration/src/headline/broadcast.rs",
-    "crates/presentation/src/position/report.rs",
     "crates/views/src/setup/delays.rs",
-    "crates/position/src/",
+    "addons/position/src/",
     "crates/views/src/setup/mod.rs",
-    "crates/presentation/src/teaching/practice/",
-    "crates/presentation/src/teaching/topics/",
+    "addons/teaching/src/practice/",
+    "addons/teaching/src/topics/",
     "../src/browser/js/position.rs",
     "../src/route",
 ];
@@ -29,7 +27,7 @@ fn files(path: &Path) -> Vec<PathBuf> {
 
 #[test]
 fn shared_code_never_tests_the_name_of_a_protocol() {
-    let sources: Vec<_> = crate::source_folders().iter().map(|folder| files(folder)).collect();
+    let sources: Vec<_> = test_support::sources::folders().iter().map(|folder| files(folder)).collect();
     let mut found = Vec::new();
     for file in
         sources.iter().flatten().filter(|file| file.extension() == Some("rs".as_ref()) && !file.ends_with("tests.rs"))
@@ -43,9 +41,7 @@ fn shared_code_never_tests_the_name_of_a_protocol() {
             let names_protocol = registry::ALL.iter().any(|protocol| line.contains(&format!("\"{}\"", protocol.id)));
             let branches_on_id =
                 line.contains("protocol.id == \"") || line.contains("match ") && line.contains("protocol.id {");
-            if branches_on_id && !path.contains("/released/")
-                || names_protocol && !ALLOWED_PATHS.iter().any(|allowed| path.contains(allowed))
-            {
+            if branches_on_id || names_protocol && !ALLOWED_PATHS.iter().any(|allowed| path.contains(allowed)) {
                 found.push(format!("{path}: {}", line.trim()));
             }
         }

@@ -49,7 +49,7 @@ fn lacks_technical_term(text: &str) -> bool {
 fn informal_words_appear_only_with_the_technical_term() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut found = Vec::new();
-    for file in crate::source_folders().iter().chain([&root.join("www")]).flat_map(|folder| files(folder)) {
+    for file in test_support::sources::folders().iter().chain([&root.join("www")]).flat_map(|folder| files(folder)) {
         if file.extension().is_some_and(|extension| extension == "rs" || extension == "json")
             && !file.ends_with("tests.rs")
         {

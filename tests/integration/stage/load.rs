@@ -1,7 +1,7 @@
 //! Checks that the stage shows what its text talks about, also in a bad network and in a low window.
 
-use consensus_player::network_panel::Failover;
-use consensus_player::player::Player;
+use consensus_presentation::network_panel::Failover;
+use consensus_presentation::player::Player;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Model, Scenario, Verb};

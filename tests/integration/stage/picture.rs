@@ -3,7 +3,7 @@
 use crate::load::{LAPTOP, ROOMS, frame, frame_with, leader, perform, play, player};
 use consensus_narration::command::words::describe_clients;
 use consensus_narration::headline::brief::{Brief, TextBox};
-use consensus_player::player::Player;
+use consensus_presentation::player::Player;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Lateness, Scenario, Verb, library};

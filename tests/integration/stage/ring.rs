@@ -1,9 +1,9 @@
 //! Checks that the picture shows the network: where the nodes are, what their links look like, and where messages wait.
 
 use crate::load::{LAPTOP, PHONE, ROOMS, frame, frame_in, leader, perform, play, player};
-use consensus_player::network_panel::Turn;
-use consensus_player::player::Player;
-use consensus_player::player::turn_dial;
+use consensus_presentation::network_panel::Turn;
+use consensus_presentation::player::Player;
+use consensus_presentation::player::turn_dial;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Lateness, Links as LinkOrder, Model, Scenario, Verb, library};

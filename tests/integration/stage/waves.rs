@@ -2,8 +2,8 @@
 //! kind. The lines must agree with the trace, and stay long enough to be read.
 
 use consensus_engine::session::Session;
-use consensus_player::player::{Player, SPEEDS};
-use consensus_player::view::ViewOptions;
+use consensus_presentation::player::{Player, SPEEDS};
+use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::{FieldValue, NodeId, NodeSet};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Scenario, Verb};

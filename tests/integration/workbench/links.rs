@@ -5,7 +5,8 @@ use crate::fake::{self, USES, answering, dictator_with, played};
 use consensus_engine::session::Session;
 use consensus_simulation::properties::Status;
 use consensus_simulation::scenario::{Recording, Scenario, link, program};
-use consensus_workbench::{activity, allow, submission};
+use consensus_teaching::submission;
+use consensus_workbench::{activity, allow};
 use serde_json::json;
 use std::thread;
 

@@ -2,9 +2,9 @@
 
 use crate::cases::Case;
 use crate::players::player_of;
-use consensus_player::controls::menu::{Choice, Effect, Menu, Target, bulk_choices};
-use consensus_player::player::changes::{Outcome, act_together, start_blank};
-use consensus_player::player::{Player, take_over};
+use consensus_presentation::controls::menu::{Choice, Effect, Menu, Target, bulk_choices};
+use consensus_presentation::player::changes::{Outcome, act_together, start_blank};
+use consensus_presentation::player::{Player, take_over};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Action, Scenario};
 use consensus_simulation::simulation::{Random, World};

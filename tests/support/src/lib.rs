@@ -16,6 +16,10 @@ mod ensure;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod examples;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod figures;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod fuzz;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod generated;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod hands;
@@ -31,6 +35,10 @@ pub mod random_histories;
 pub mod random_scenarios;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod scenario_files;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod sources;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod user_files;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod visitor;
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,8 +1,8 @@
 //! Creates players for tests.
 
 use consensus_engine::session::Session;
-use consensus_player::player::Player;
-use consensus_player::view::ViewOptions;
+use consensus_presentation::player::Player;
+use consensus_presentation::view::ViewOptions;
 use consensus_simulation::scenario::Scenario;
 use consensus_views::setup;
 

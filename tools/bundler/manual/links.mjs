@@ -44,7 +44,7 @@ export function relink(text) {
     else if (file.isDirectory()) replace(link, ...link.childNodes);
     else {
       // The released addresses of the crates' files have no `crates/`, and have the checker inside the engine.
-      const copy = `source/${path.replace(/^crates\//, "").replace(/^checker\//, "engine/")}.txt`;
+      const copy = `source/${path.replace(/^(crates|addons)\//, "").replace(/^checker\//, "engine/")}.txt`;
       copies.set(copy, BYTE_ORDER_MARK + read(path));
       setAttribute(link, "href", copy);
     }

@@ -20,11 +20,15 @@ pub fn check() -> Result<()> {
     outcome
 }
 
-/// Returns the names of the packages in `crates/`.
+/// Returns the names of the packages in `crates/` and `addons/`.
 fn package_names() -> Result<Vec<String>> {
-    let folders = fs::read_dir(project::root().join("crates")).context("crates")?;
-    let folders = folders.flatten().filter(|entry| entry.path().is_dir());
-    Ok(folders.map(|folder| format!("consensus-{}", folder.file_name().display())).collect())
+    let mut names = Vec::new();
+    for parent in ["crates", "addons"] {
+        let folders = fs::read_dir(project::root().join(parent)).context(parent)?.flatten();
+        let folders = folders.filter(|entry| entry.path().is_dir());
+        names.extend(folders.map(|folder| format!("consensus-{}", folder.file_name().display())));
+    }
+    Ok(names)
 }
 
 fn build_folder() -> PathBuf {

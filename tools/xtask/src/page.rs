@@ -10,8 +10,18 @@ use std::thread::sleep;
 use std::time::{Duration, SystemTime};
 
 /// The sources of the page, for `--watch`.
-const SOURCES: &[&str] =
-    &["src", "crates", "www", "tools/bundler", "docs", "examples/mdbook/src", "index.html", "Trunk.toml", "Cargo.toml"];
+const SOURCES: &[&str] = &[
+    "src",
+    "crates",
+    "addons",
+    "www",
+    "tools/bundler",
+    "docs",
+    "examples/mdbook/src",
+    "index.html",
+    "Trunk.toml",
+    "Cargo.toml",
+];
 
 /// The name of the web app's binary.
 const PROGRAM: &str = "consensus-playground";

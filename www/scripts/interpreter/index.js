@@ -1,4 +1,4 @@
-// Runs a protocol that is written in JavaScript, one handler call at a time. The engine (`crates/workbench/`) sends each call as
+// Runs a protocol that is written in JavaScript, one handler call at a time. The engine (`addons/workbench/`) sends each call as
 // JSON and validates the answer. Every call starts from the memory as it was after loading, so it depends on its input only.
 import { FILE_NAME, FUEL } from "./limits.js";
 import { Machine, Thrown } from "./machine.js";

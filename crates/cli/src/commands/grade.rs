@@ -11,10 +11,10 @@ use crate::numbers::default_threads;
 use crate::output::{self, notice, print, print_json};
 use crate::progress::StatusLine;
 use anyhow::{Result, bail};
-use consensus_engine::learning::class::{self, CLAIM};
-use consensus_presentation::homework::{self, Assignment, Student};
-use consensus_presentation::marks::worksheet::{Points, Policy, Worksheet};
-use consensus_presentation::marks::{Submissions, columns, report, terminal};
+use consensus_teaching::class::{self, CLAIM};
+use consensus_teaching::homework::{self, Assignment, Student};
+use consensus_teaching::marks::worksheet::{Points, Policy, Worksheet};
+use consensus_teaching::marks::{Submissions, columns, report, terminal};
 
 /// Grade one student's answer to a challenge, or the answers of a whole class
 #[derive(clap::Args)]

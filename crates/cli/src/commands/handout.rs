@@ -9,8 +9,8 @@ use crate::numbers::default_threads;
 use crate::output::{self, notice, print};
 use crate::progress::StatusLine;
 use anyhow::Result;
-use consensus_engine::learning::class;
-use consensus_presentation::homework::{ClassList, Handout};
+use consensus_teaching::class;
+use consensus_teaching::homework::{ClassList, Handout};
 
 /// Print a copy of a challenge or course for students, with the solutions removed
 #[derive(clap::Args)]

@@ -18,8 +18,8 @@ use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_engine::learning::{Deck, DeckEntry, Slide};
 use consensus_engine::session::Session;
-use consensus_presentation::collection::{Find, Name, Part};
 use consensus_simulation::scenario::{bounds, json, link};
+use consensus_teaching::collection::{Find, Name, Part};
 use serde_json::Value;
 
 /// Validate lessons, challenges and courses by simulating their runs and solutions

@@ -5,7 +5,7 @@ use crate::input::Source;
 use crate::numbers::number;
 use crate::output::print;
 use anyhow::Result;
-use consensus_presentation::position::runs::opened_at;
+use consensus_position::runs::opened_at;
 use consensus_simulation::scenario::{bounds, link};
 
 /// Print a link that opens a scenario in the playground

@@ -5,9 +5,9 @@ use super::export::{self, Format};
 use crate::exit::Exit;
 use crate::{input, output, png};
 use anyhow::{Result, bail};
-use consensus_presentation::position::address;
-use consensus_presentation::position::figure::{Sheet, Shows, sheet};
-use consensus_presentation::position::report::Report;
+use consensus_position::address;
+use consensus_position::figure::{Sheet, Shows, sheet};
+use consensus_position::report::Report;
 use consensus_simulation::scenario::bounds;
 use std::path::{Path, PathBuf};
 

@@ -5,7 +5,7 @@ use super::*;
 const MANUAL: &str = include_str!("../../../../docs/histories.md");
 
 fn example() -> String {
-    repository("crates/figures/logs/raft-two-votes.log")
+    repository("addons/audit/logs/raft-two-votes.log")
 }
 
 /// Returns the manual's first code block in `language`.
@@ -17,7 +17,7 @@ fn block(language: &str) -> &'static str {
 #[test]
 fn the_manual_shows_the_report_of_the_example() {
     let output =
-        program(&["audit", "raft-two-votes.log"]).current_dir(repository("crates/figures/logs")).output().unwrap();
+        program(&["audit", "raft-two-votes.log"]).current_dir(repository("addons/audit/logs")).output().unwrap();
     assert_eq!((output.status.code(), text(&output.stdout)), (Some(3), block("text")));
 }
 

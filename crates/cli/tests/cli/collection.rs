@@ -2,7 +2,7 @@
 //! course's lessons and homework.
 
 use super::*;
-use consensus_presentation::homework::Source;
+use consensus_teaching::homework::Source;
 
 /// Returns a shipped file with another id and title.
 fn renamed_file(path: &str, id: &str, title: &str) -> Value {

@@ -5,7 +5,7 @@ use super::*;
 use consensus_simulation::scenario::link;
 
 fn fixture(name: &str) -> String {
-    repository(&format!("tests/integration/engine/files/cases/{name}"))
+    repository(&format!("tests/support/testdata/files/{name}"))
 }
 
 fn grade_class(name: &str, options: &[&str]) -> (i32, String, String) {

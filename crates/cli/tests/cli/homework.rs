@@ -4,8 +4,8 @@
 use super::*;
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::Stamp;
-use consensus_presentation::homework::{Instances, Sheet, Student, id_key, instance, student_of};
 use consensus_simulation::scenario::link;
+use consensus_teaching::homework::{Instances, Sheet, Student, id_key, instance, student_of};
 use std::rc::Rc;
 
 fn json_of(path: &str) -> Value {

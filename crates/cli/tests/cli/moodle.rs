@@ -221,7 +221,7 @@ fn a_failed_practice_set_with_an_unknown_id_keeps_its_share() {
             .unwrap();
     // Earlier releases reject a set with an unknown field.
     assert_eq!(consensus_simulation::scenario::link::unpack(&found).unwrap()["practice"].get("student_id"), None);
-    let mut sheet = consensus_presentation::homework::Sheet::from_link(&found).unwrap().unwrap();
+    let mut sheet = consensus_teaching::homework::Sheet::from_link(&found).unwrap().unwrap();
     assert_eq!(sheet.set.student_id.as_deref(), Some("number"));
     sheet.answers[0] = None;
     let table = worksheet(&[(SUBMITTED, "", &sheet.link())]);

@@ -47,7 +47,7 @@ fn the_link_gives_the_same_answer_and_stands_for_the_run() {
 
 #[test]
 fn any_text_round_trips_through_its_link() {
-    use consensus_presentation::position::address::{fragment, text};
+    use consensus_position::address::{fragment, text};
     let typed = "S1 (a+b): 1/x←3 & 50% #v2.\r\n\t\"?\"";
     let link = format!("https://example.org/{}", fragment(typed));
     let escaped = link.replace('%', "%25").replace('#', "%23").replace('=', "%3D");

@@ -59,7 +59,7 @@ fn a_worksheet_in_another_language_keeps_its_decimal_comma() {
 
 #[test]
 fn a_practice_set_earns_the_share_of_its_right_answers() {
-    use consensus_presentation::homework::Sheet;
+    use consensus_teaching::homework::Sheet;
     let set = json!({"version": 1, "id": "week", "title": "Week", "questions": [{"kind": "fifo-deliver", "count": 3}], "pass": 3});
     let path = file("worksheet-set.json", set.to_string());
     let found = consensus_simulation::scenario::link::best(&solution(&path, "1001")).unwrap();

@@ -4,7 +4,6 @@
 //! - [`challenge`]: a mission, the interventions that are allowed, and a goal.
 //! - [`lesson`]: steps with a question, tasks or challenges.
 //! - `claim`: verifies a learner's claim that a challenge is impossible.
-//! - `class`: marks the submissions of a whole class.
 //! - [`collection`]: lessons and challenges in groups.
 //! - [`deck`]: the scenarios of a collection, as slides.
 //! - [`document`]: a file of any of these kinds, or a learner's progress.
@@ -20,7 +19,6 @@
 
 pub mod challenge;
 pub mod claim;
-pub mod class;
 pub mod collection;
 pub mod deck;
 pub mod document;
@@ -44,7 +42,7 @@ pub use error::{ClaimError, DocumentError, DocumentProblem, LessonError, LessonP
 pub use grade::{Grade, Reason, grade};
 pub use language::is_language_tag;
 pub use lesson::Lesson;
-pub use stamp::Stamp;
+pub use stamp::{CLAIM, Stamp};
 
 use consensus_simulation::scenario::fields::{FieldError, Object, array};
 use consensus_simulation::scenario::json::{Path, unsigned};
@@ -102,10 +100,14 @@ fn read_student_id(object: &Object<'_>) -> Result<Option<String>, FieldError> {
     read_text(object, "student_id", MAX_STUDENT_ID_LABEL_CHARS).map(Some)
 }
 
-/// Parses the ID of a lesson or a challenge, which is also the name of its file.
-fn parse_id(json: &Value) -> Option<String> {
+/// Returns whether `text` can be the ID of a lesson or a challenge, which is also the name of its file.
+pub fn is_id(text: &str) -> bool {
     let allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    json.as_str().filter(|id| (1..=MAX_ID_CHARS).contains(&id.len()) && id.bytes().all(allowed)).map(str::to_owned)
+    (1..=MAX_ID_CHARS).contains(&text.len()) && text.bytes().all(allowed)
+}
+
+fn parse_id(json: &Value) -> Option<String> {
+    json.as_str().filter(|id| is_id(id)).map(str::to_owned)
 }
 
 /// Reads the field `name`, an array of at least one element.

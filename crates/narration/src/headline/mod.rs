@@ -133,7 +133,7 @@ impl Summary {
         }
         if let Some(EndReason::Unmet(why)) = world.ended() {
             let is_user_program = world.scenario().protocol.source().is_some();
-            let goal = if is_user_program { consensus_workbench::unmet_goal(world) } else { None };
+            let goal = if is_user_program { consensus_engine::unmet_goal::unmet_goal(world) } else { None };
             return Summary::titled(Verdict::Unmet).with_body([Verdict::Because(goal.unwrap_or_else(|| why.clone()))]);
         }
         let is_javascript = origin::is_javascript(world.scenario().protocol);

@@ -9,7 +9,6 @@ use consensus_simulation::simulation::World;
 use consensus_views::claims::{LogClaim, Verdict};
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::run;
-use consensus_workbench::broken_rule;
 
 /// Summarises what has been delivered, who leads, and which faults are active.
 pub(crate) fn summary(situation: Situation<'_>, picture: &Picture) -> Summary {
@@ -36,7 +35,7 @@ pub(crate) fn summary(situation: Situation<'_>, picture: &Picture) -> Summary {
 
 /// Returns a sentence about the per-node rule that the program has violated, if any.
 pub fn breach(world: &World) -> Option<String> {
-    let (_, description) = broken_rule(world)?;
+    let (_, description) = world.broken_rule()?;
     Some(description + ".")
 }
 
@@ -45,6 +44,6 @@ pub fn missing_progress(world: &World) -> Option<String> {
     if world.ended().is_none() || world.failure().is_some() {
         return None;
     }
-    let (_, description) = consensus_workbench::missing_progress(world)?;
+    let (_, description) = consensus_engine::missing_progress::missing_progress(world)?;
     Some(description + ".")
 }

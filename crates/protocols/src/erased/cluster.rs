@@ -150,6 +150,18 @@ pub trait Cluster {
     fn failure(&self, _value: &dyn Fn(Value) -> String) -> Option<ProgramFailure> {
         None
     }
+    /// Returns the name of the rule about a single node that a program has broken, and a description without a full stop.
+    fn broken_rule(&self, _value: &dyn Fn(Value) -> String) -> Option<(&'static str, String)> {
+        None
+    }
+    /// Returns whether `node` runs a program that reports its log; for a crashed node, whether it would after a restart.
+    fn reports_whole_log(&self, _node: NodeId) -> bool {
+        false
+    }
+    /// Returns false if no running node has received a request since it started. Only a program keeps track of that.
+    fn has_request(&self) -> bool {
+        true
+    }
     /// Returns the largest factor by which the timeouts of a node have [grown](growing_timeouts).
     fn max_timeout_factor(&self) -> u64 {
         1

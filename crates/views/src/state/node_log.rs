@@ -42,7 +42,7 @@ impl<'a> NodeLog<'a> {
             return None;
         }
         let reconstructed_up_to =
-            if consensus_workbench::shows_log(world, id) { 0 } else { world.application(id).position };
+            if world.cluster().reports_whole_log(id) { 0 } else { world.application(id).position };
         let extra_entries = if is_down {
             world.cluster().log_on_disk(id, reconstructed_up_to.saturating_sub(MAX_DELIVERED_FROM_DISK))
         } else {

@@ -1,8 +1,8 @@
 //! Draws a client history as SVG. Each client has a row, in which a bar spans each operation from its invocation to its
 //! response. If the history is not linearizable, a line connects two operations that contradict each other.
 
-use consensus_player::clients::incidents::Incident;
-use consensus_player::clients::{Clients as View, Conflict, Operation, Outcome, words};
+use consensus_presentation::clients::incidents::Incident;
+use consensus_presentation::clients::{Clients as View, Conflict, Operation, Outcome, words};
 use consensus_views::geometry::px;
 use yew::prelude::*;
 

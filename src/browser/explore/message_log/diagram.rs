@@ -1,7 +1,7 @@
 //! Draws the space–time diagram beside the events of an audited message log. Time runs downwards.
 
 use consensus_audit::Kind;
-use consensus_figures::message_log::{Arrow, Diagram, HEAD, Opened};
+use consensus_audit::message_log::{Arrow, Diagram, HEAD, Opened};
 use consensus_views::geometry::px;
 use yew::prelude::*;
 

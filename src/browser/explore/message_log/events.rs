@@ -6,7 +6,7 @@
 
 use super::diagram::diagram_svg;
 use crate::browser::platform::dom;
-use consensus_figures::message_log::{Diagram, Opened, PAGE, Scope, Selection, words};
+use consensus_audit::message_log::{Diagram, Opened, PAGE, Scope, Selection, words};
 use std::ops::Range;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -27,10 +27,10 @@ use crate::route::{Destination, Route};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::grade::grade;
 use consensus_engine::session::Session;
-use consensus_player::player::Player;
-use consensus_presentation::learning::course::Attempt;
-use consensus_presentation::learning::help::{Helped, Offer};
+use consensus_presentation::player::Player;
 use consensus_simulation::scenario::Condition;
+use consensus_teaching::learning::course::Attempt;
+use consensus_teaching::learning::help::{Helped, Offer};
 use std::rc::Rc;
 use yew::prelude::*;
 

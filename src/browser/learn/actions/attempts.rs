@@ -21,19 +21,19 @@ use crate::browser::play::playback::Playback;
 use consensus_engine::learning::Stamp;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::ClaimVerdict;
-use consensus_engine::learning::class::claims;
 use consensus_engine::learning::grade::{belongs, grade};
 use consensus_engine::learning::{Challenge, rescue};
-use consensus_presentation::homework::Student;
-use consensus_presentation::homework::student_of;
-use consensus_presentation::homework::words::CHANGED;
-use consensus_presentation::learning;
-use consensus_presentation::learning::course::Attempt;
 use consensus_simulation::scenario::{Scheduler, link};
+use consensus_teaching::class::claims;
+use consensus_teaching::homework::Student;
+use consensus_teaching::homework::student_of;
+use consensus_teaching::homework::words::CHANGED;
+use consensus_teaching::learning;
+use consensus_teaching::learning::course::Attempt;
 use serde_json::json;
 use std::rc::Rc;
 
-/// The playback speed for challenges, as an index into [`consensus_player::player::SPEEDS`]. It is fast because
+/// The playback speed for challenges, as an index into [`consensus_presentation::player::SPEEDS`]. It is fast because
 /// some challenges take seconds of simulated time.
 const CHALLENGE_SPEED: usize = 6;
 

@@ -8,8 +8,8 @@ use crate::browser::library::courses::store;
 use crate::browser::library::learner;
 use crate::browser::platform::{address, storage};
 use consensus_engine::learning::Lesson;
-use consensus_presentation::learning::course::pages;
-use consensus_presentation::record::progress::go_to;
+use consensus_teaching::learning::course::pages;
+use consensus_teaching::record::progress::go_to;
 use std::cell::Cell;
 
 thread_local! {

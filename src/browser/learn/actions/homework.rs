@@ -14,8 +14,8 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::set_screen;
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_presentation::homework::{Assignment, Instances, Sheet, Source, Student, instance, student_of};
 use consensus_simulation::scenario::{json, link};
+use consensus_teaching::homework::{Assignment, Instances, Sheet, Source, Student, instance, student_of};
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -7,9 +7,9 @@ use crate::browser::library::courses::store;
 use crate::browser::library::learner;
 use crate::route::Route;
 use consensus_engine::learning::Challenge;
-use consensus_engine::learning::class::claims;
 use consensus_protocols::fingerprint;
 use consensus_simulation::scenario::{Recording, link};
+use consensus_teaching::class::claims;
 
 /// How many fingerprints are kept for each challenge.
 const MAX_FINGERPRINTS: usize = 300;

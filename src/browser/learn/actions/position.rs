@@ -9,7 +9,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::{Autoplay, start_scenario};
 use crate::browser::play::playback::Playback;
 use crate::route::{Page, Route};
-use consensus_player::player::Player;
+use consensus_presentation::player::Player;
 use consensus_simulation::scenario::Scenario;
 
 /// Opens the position editor with `text`. The back button returns to the current screen.

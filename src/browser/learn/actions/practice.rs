@@ -9,8 +9,8 @@ use crate::browser::platform::dom;
 use crate::browser::play::actions::screens::{set_screen, visit_screen};
 use crate::route::{Layout, Page, Pane, Route};
 use consensus_narration::details::Details;
-use consensus_presentation::practice::{Kind, Question};
 use consensus_simulation::scenario::link;
+use consensus_teaching::practice::{Kind, Question};
 
 /// Opens the question for `seed`, or a random one. Remembers the lesson step it was opened from, to link back to
 /// it.

@@ -6,7 +6,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::show_run_on;
 use crate::browser::play::playback::Playback;
 use consensus_engine::session::Session;
-use consensus_presentation::learning::help::Helped;
+use consensus_teaching::learning::help::Helped;
 
 /// Replaces the state of the open lesson or challenge. Does nothing on other screens.
 pub fn set_activity(cx: &AppContext, activity: Activity) {

@@ -4,9 +4,9 @@
 use crate::browser::library::learner;
 use crate::browser::platform::storage;
 use consensus_engine::learning::Stamp;
-use consensus_engine::learning::class::claims;
 use consensus_engine::learning::{Challenge, grade};
 use consensus_simulation::scenario::link;
+use consensus_teaching::class::claims;
 
 fn storage_key(challenge: &Challenge) -> String {
     format!("solved versions:{}", challenge.id)

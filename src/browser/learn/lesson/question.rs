@@ -7,9 +7,9 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
 use crate::browser::widgets::glossary::Explained;
 use consensus_engine::learning::lesson::{Answer, Answers, Exercise, Question};
-use consensus_player::player::Player;
-use consensus_presentation::learning::right_answer::RightAnswer;
-use consensus_presentation::learning::words;
+use consensus_presentation::player::Player;
+use consensus_teaching::learning::right_answer::RightAnswer;
+use consensus_teaching::learning::words;
 use yew::prelude::*;
 
 /// Renders a question in one of three states: unanswered, answered while the run plays to its result, or graded.

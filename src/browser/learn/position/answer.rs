@@ -7,7 +7,7 @@ use crate::browser::platform::checker::position::FullSearch;
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::actions::screens::Autoplay;
 use consensus_position::{Answer, Cell, Detail, Effort, Finding, Panel, Position, answer};
-use consensus_presentation::position::{figure, words};
+use consensus_position::{figure, words};
 use gloo::timers::callback::Timeout;
 use std::cell::OnceCell;
 use std::rc::Rc;

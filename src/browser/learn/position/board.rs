@@ -5,11 +5,11 @@
 //! the user can select: a cell, a node's name, or the button that appends an entry.
 
 use super::editing::{self, Editing, Focus};
+use consensus_position::board::{self, Row, Square};
+use consensus_position::choices::{Choice, Group, choices};
+use consensus_position::edit::{Edit, Spot};
 use consensus_position::{Cell, MAX_NODES, Position};
-use consensus_presentation::position::board::{self, Row, Square};
-use consensus_presentation::position::choices::{Choice, Group, choices};
-use consensus_presentation::position::edit::{Edit, Spot};
-use consensus_presentation::position::{figure, words};
+use consensus_position::{figure, words};
 use yew::prelude::*;
 
 /// Boards with more columns than these limits get successively more compact styles.

@@ -2,7 +2,7 @@
 
 use consensus_figures::figure::inline_svg;
 use consensus_position::{Answer, Cell, Diagram};
-use consensus_presentation::position::{diagram, words};
+use consensus_position::{diagram, words};
 use consensus_views::geometry::px;
 use std::rc::Rc;
 use yew::prelude::*;

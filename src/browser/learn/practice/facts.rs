@@ -1,6 +1,6 @@
 //! The table of facts that a practice question is about, such as the nodes' logs or a timeline of operations.
 
-use consensus_presentation::practice::{Cell, Row, Table, words};
+use consensus_teaching::practice::{Cell, Row, Table, words};
 use yew::prelude::*;
 
 /// Renders the table. If no column has a heading, it is a timeline, and `axis_label` spans all columns.

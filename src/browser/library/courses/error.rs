@@ -2,11 +2,11 @@
 
 use crate::browser::platform::files::JavaScriptError;
 use consensus_engine::learning::DocumentError;
-use consensus_presentation::collection::LookupError;
-use consensus_presentation::homework::{self, SourceError};
-use consensus_presentation::{deck, outline};
 use consensus_simulation::input::FileError;
 use consensus_simulation::scenario::JsonError;
+use consensus_teaching::collection::LookupError;
+use consensus_teaching::homework::{self, SourceError};
+use consensus_teaching::{deck, outline};
 
 /// The reason why a course, a slide deck or a file of the site could not be loaded.
 #[derive(Clone, Debug, thiserror::Error)]

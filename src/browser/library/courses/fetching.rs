@@ -5,9 +5,9 @@
 
 use super::error::LoadError;
 use crate::browser::platform::files::{self, JavaScriptError};
-use consensus_presentation::collection::{self, FileLocation, Files, Find, Name, Shipped};
 use consensus_simulation::input;
 use consensus_simulation::scenario::bounds;
+use consensus_teaching::collection::{self, FileLocation, Files, Find, Name, Shipped};
 use js_sys::{Promise, Uint8Array};
 use serde_json::Value;
 use std::borrow::Cow;

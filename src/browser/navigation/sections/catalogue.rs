@@ -5,12 +5,12 @@ use super::{Feature, words};
 use crate::browser::library::courses;
 use crate::browser::platform::address;
 use crate::route::{Destination, Dialog, Filter, Layout, Page, Pane, Route};
-use consensus_figures::message_log;
+use consensus_audit::message_log;
 use consensus_narration::details::Details;
-use consensus_player::compare::Kind;
+use consensus_position as position;
 use consensus_position::Kind::{Broadcast, Paxos};
-use consensus_presentation::outline;
-use consensus_presentation::position;
+use consensus_presentation::compare::Kind;
+use consensus_teaching::outline;
 
 impl Feature {
     /// Creates a feature that has a tab.

@@ -11,7 +11,7 @@ use consensus_checker::checker::valence::{self, ReachableDecisions};
 use consensus_checker::checker::walks::Walks;
 use consensus_engine::learning::claim::{Claim, ClaimVerdict};
 use consensus_engine::session::Session;
-use consensus_player::clients::history_file::{self, HistoryFileError, JudgedHistory};
+use consensus_presentation::clients::history_file::{self, HistoryFileError, JudgedHistory};
 use consensus_protocols::protocol::SettingsError;
 use consensus_simulation::input::InputError;
 use consensus_simulation::properties::linearizable::{History, Judge};

@@ -11,7 +11,7 @@ use crate::browser::play::state::PlayState;
 use crate::route::{Dialog, Layout, Pane};
 use consensus_figures::figure;
 use consensus_narration::details::Details;
-use consensus_player::compare::Kind;
+use consensus_presentation::compare::Kind;
 use consensus_protocols::protocol::NodeId;
 use consensus_views::state::origin::is_javascript;
 use std::mem::discriminant;

@@ -5,7 +5,7 @@ use crate::browser::platform::context::{AppContext, store};
 use crate::browser::platform::dom;
 use crate::browser::play::playback::Playback;
 use crate::browser::widgets::glossary::closest;
-use consensus_player::controls::menu::Target;
+use consensus_presentation::controls::menu::Target;
 use consensus_views::geometry::Rect;
 use gloo::utils::document;
 use wasm_bindgen::JsCast;

@@ -17,9 +17,9 @@ use consensus_engine::learning::Challenge;
 use consensus_narration::command;
 use consensus_narration::details::arrival;
 use consensus_narration::headline::{self, Try};
-use consensus_player::controls::menu::SLOW_US;
-use consensus_player::player::changes::{Outcome, act_together, restart_with};
-use consensus_player::player::{Player, take_over};
+use consensus_presentation::controls::menu::SLOW_US;
+use consensus_presentation::player::changes::{Outcome, act_together, restart_with};
+use consensus_presentation::player::{Player, take_over};
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{self, Scenario, Scheduler, Verb, library};
@@ -60,7 +60,7 @@ pub fn report_outcome(cx: &AppContext, outcome: Outcome) {
     match outcome {
         Outcome::Changed => set_notice(cx, None),
         Outcome::NoEffect => report_no_effect(cx),
-        Outcome::Forbidden(reason) => show_error(cx, consensus_presentation::learning::words::refused(&reason)),
+        Outcome::Forbidden(reason) => show_error(cx, consensus_teaching::learning::words::refused(&reason)),
     }
 }
 

@@ -14,7 +14,7 @@ use crate::browser::platform::{address, dom};
 use crate::browser::play::playback::{self, Playback};
 use crate::browser::play::state::{PlayState, SuspendedRun};
 use crate::route::{Layout, Route};
-use consensus_player::player::{Player, StartError, changes};
+use consensus_presentation::player::{Player, StartError, changes};
 use consensus_protocols::protocol::Problem;
 use consensus_simulation::scenario::{RecordingError, Scenario, Scheduler, json, link, program};
 use consensus_views::state::origin::is_javascript;

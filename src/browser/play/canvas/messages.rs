@@ -5,8 +5,8 @@
 
 use super::{Paint, Scene, Shared, Surface, icons, network};
 use crate::browser::platform::dom;
-use consensus_player::controls::menu::Target;
-use consensus_player::player::pace::SLOW;
+use consensus_presentation::controls::menu::Target;
+use consensus_presentation::player::pace::SLOW;
 use consensus_protocols::protocol::NodeId;
 use consensus_stage::inboxes::Inboxes;
 use consensus_stage::layout::{ClientPath, End, Flow, LINE, Way, WayKind};

@@ -14,7 +14,7 @@ pub use spacetime::{INITIAL_WIDTH_US, LEFT, STEP, SpaceTime, TOP, Viewport};
 pub use surface::Surface;
 
 use crate::browser::platform::dom;
-use consensus_player::player::scene;
+use consensus_presentation::player::scene;
 use consensus_stage::traffic::FrameState;
 use consensus_views::colour::COLOURS;
 use gloo::utils::{body, document, window};

@@ -1,6 +1,6 @@
 //! The state that the stage component shares with its painter: the layout, the last frame and the pointer.
 
-use consensus_player::controls::menu::Target;
+use consensus_presentation::controls::menu::Target;
 use consensus_protocols::protocol::NodeSet;
 use consensus_stage::layout::{Flow, Gutter};
 use consensus_views::geometry::Point;

@@ -5,8 +5,8 @@ use crate::browser::navigation::actions::close_overlay;
 use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
 use crate::browser::widgets::dialog::Dialog;
-use consensus_player::timeline::clock::{BranchLine, Clock};
-use consensus_player::timeline::words;
+use consensus_presentation::timeline::clock::{BranchLine, Clock};
+use consensus_presentation::timeline::words;
 use yew::prelude::*;
 
 // The dimensions of the tree, in pixels.

@@ -7,7 +7,7 @@ use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::play::actions::byzantine::{make_leader_byzantine, set_twin_audience};
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::dialog::Dialog;
-use consensus_player::controls::words::byzantine_note;
+use consensus_presentation::controls::words::byzantine_note;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_views::setup::byzantine;
 use yew::prelude::*;

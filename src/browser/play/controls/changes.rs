@@ -4,8 +4,8 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom::ignore_double_click;
 use crate::browser::play::actions::changes::{replay_faults, start_again, undo_change};
 use crate::browser::play::run::Run;
-use consensus_player::controls::words;
-use consensus_player::player::changes;
+use consensus_presentation::controls::words;
+use consensus_presentation::player::changes;
 use yew::prelude::*;
 
 /// Renders the buttons for the run line, which shows the run's name above the headline. An unchanged run has none.

@@ -11,7 +11,7 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::closest;
 use consensus_narration::details::Details;
-use consensus_player::controls::menu::{Choice, Effect, Menu, Target};
+use consensus_presentation::controls::menu::{Choice, Effect, Menu, Target};
 use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::Rect;
 use gloo::events::{EventListener, EventListenerOptions};

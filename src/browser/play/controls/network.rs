@@ -7,7 +7,7 @@ use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::show_network;
 use crate::browser::play::actions::run::perform;
 use crate::browser::play::actions::screens::resume_playback;
-use consensus_player::network_panel;
+use consensus_presentation::network_panel;
 use consensus_simulation::scenario::{Model, Verb};
 use consensus_simulation::simulation::LapseCause;
 use consensus_views::geometry::px;

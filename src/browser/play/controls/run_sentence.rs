@@ -9,7 +9,7 @@ use crate::browser::navigation::state::Overlay;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::play::run::use_run;
 use crate::browser::widgets::glossary::Explained;
-use consensus_player::player::changes::unrepeated_faults;
+use consensus_presentation::player::changes::unrepeated_faults;
 use consensus_simulation::scenario::Scenario;
 use consensus_views::network::subjects::{is_about_clocks, is_about_delays};
 use consensus_views::network::{NetworkStatus, Outlook, Timing, words as network_words};

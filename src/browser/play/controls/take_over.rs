@@ -8,9 +8,9 @@ use crate::browser::play::actions::run::{intervene_together, perform, report_out
 use crate::browser::play::actions::screens::resume_playback;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::Run;
-use consensus_player::controls::menu::{Choice, bulk_choices};
-use consensus_player::controls::words;
-use consensus_player::player::{changes, take_over};
+use consensus_presentation::controls::menu::{Choice, bulk_choices};
+use consensus_presentation::controls::words;
+use consensus_presentation::player::{changes, take_over};
 use consensus_simulation::scenario::Verb;
 use consensus_views::interventions::{HEAL, TAKE_OVER};
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use crate::browser::platform::dom;
 use crate::browser::widgets::glossary::Explained;
 use consensus_narration::headline::Headline;
 use consensus_narration::headline::brief::{Brief, TextBox};
-use consensus_player::controls::words::{READ_LESS, READ_MORE};
+use consensus_presentation::controls::words::{READ_LESS, READ_MORE};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;

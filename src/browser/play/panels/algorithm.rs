@@ -20,8 +20,8 @@ use consensus_narration::algorithm::{
     Access, Algorithm as Model, Block, Change, Line, Reason, Row, Section, Step, preamble, words,
 };
 use consensus_narration::details::Details;
-use consensus_player::player::{LineFound, Player};
-use consensus_player::timeline;
+use consensus_presentation::player::{LineFound, Player};
+use consensus_presentation::timeline;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeId, Variant};
 use consensus_simulation::scenario::library;

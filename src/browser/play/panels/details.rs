@@ -12,7 +12,7 @@ use crate::browser::play::lookahead::LatestReport;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::use_run;
 use consensus_narration::details::{Details as Opened, words};
-use consensus_player::view::View;
+use consensus_presentation::view::View;
 use consensus_views::labels::dialog;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;

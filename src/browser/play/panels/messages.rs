@@ -8,7 +8,7 @@ use crate::browser::widgets::symbols::colour_class;
 use consensus_narration::details::arrival::Obstacle;
 use consensus_narration::details::messages::{Field, MessageLine, Messages};
 use consensus_narration::details::{message_words, words};
-use consensus_player::controls::menu::{Choice, message_choices};
+use consensus_presentation::controls::menu::{Choice, message_choices};
 use consensus_simulation::scenario::Action;
 use yew::prelude::*;
 

@@ -5,10 +5,10 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::run::Run;
 use consensus_narration::details::properties::{BrokenAssumption, Properties as PropertiesView, PropertyLine};
 use consensus_narration::details::words;
-use consensus_presentation::workbench;
 use consensus_views::english;
 use consensus_views::network::{self, Timing};
 use consensus_views::state::origin::is_javascript;
+use consensus_workbench as workbench;
 use yew::prelude::*;
 
 /// Renders the properties, followed by the broken assumptions.

@@ -14,7 +14,7 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::symbols::{Mark, colour_class, mark};
 use consensus_narration::details::messages::{MessageLine, Messages};
 use consensus_narration::details::{self, Details};
-use consensus_player::controls::menu::Target;
+use consensus_presentation::controls::menu::Target;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::Action;
 use consensus_stage::inboxes::Waiting;

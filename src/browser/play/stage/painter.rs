@@ -3,7 +3,7 @@
 
 use crate::browser::play::canvas::{MessagePainter, Report, Shared, Surface};
 use crate::browser::play::playback::use_playback;
-use consensus_player::controls::menu::Target;
+use consensus_presentation::controls::menu::Target;
 use consensus_stage::layout::Board;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;

@@ -9,7 +9,7 @@ use crate::browser::platform::dom;
 use crate::browser::play::actions::menu;
 use crate::browser::play::actions::run::apply_tool;
 use crate::browser::widgets::symbols::colour_class;
-use consensus_player::controls::menu::Target;
+use consensus_presentation::controls::menu::Target;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_stage::layout::{Parked, RoleKind, RoleLine};
 use consensus_stage::words;

@@ -19,10 +19,10 @@ use crate::browser::teach::actions;
 use crate::browser::teach::state::{Authoring, Takeover, TeachState};
 use crate::route::Page;
 use consensus_engine::learning::Challenge;
-use consensus_presentation::authoring::Draft;
-use consensus_presentation::authoring::challenge::{self, words};
-use consensus_presentation::homework::{Assignment, Source, Student};
 use consensus_simulation::scenario::Recording;
+use consensus_teaching::authoring::Draft;
+use consensus_teaching::authoring::challenge::{self, words};
+use consensus_teaching::homework::{Assignment, Source, Student};
 use std::rc::Rc;
 
 /// Marks the current event as the takeover, or removes the mark if it is already there.

@@ -14,12 +14,12 @@ use crate::browser::teach::actions;
 use crate::route::{Destination, Page};
 use consensus_engine::learning::Challenge;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_presentation::authoring::steps::lesson;
-use consensus_presentation::authoring::{Draft, Kind, challenge};
-use consensus_presentation::collection::Part;
-use consensus_presentation::homework::Assignment;
-use consensus_presentation::outline::{self, Entry, Outline, StudentsCopy, words};
 use consensus_simulation::scenario::json;
+use consensus_teaching::authoring::steps::lesson;
+use consensus_teaching::authoring::{Draft, Kind, challenge};
+use consensus_teaching::collection::Part;
+use consensus_teaching::homework::Assignment;
+use consensus_teaching::outline::{self, Entry, Outline, StudentsCopy, words};
 
 /// Returns the challenges and practice sets in this browser's drafts, including those inside courses. Those that came
 /// from a students' copy have no solutions.

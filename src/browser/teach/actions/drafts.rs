@@ -13,10 +13,10 @@ use crate::browser::platform::storage;
 use crate::browser::play::actions::screens::visit_screen;
 use crate::browser::teach::state::{Authoring, TOOLBAR_KEY, TeachState};
 use crate::route::{Page, Route};
-use consensus_presentation::authoring::challenge::{self, ChallengeError, Review};
-use consensus_presentation::authoring::{self, Draft, Kind};
-use consensus_presentation::outline::{Entry, Offer, Outline};
 use consensus_simulation::scenario::json;
+use consensus_teaching::authoring::challenge::{self, ChallengeError, Review};
+use consensus_teaching::authoring::{self, Draft, Kind};
+use consensus_teaching::outline::{Entry, Offer, Outline};
 use std::rc::Rc;
 
 /// Returns a random number that distinguishes the id of a new challenge from others.

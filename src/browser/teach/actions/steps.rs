@@ -15,11 +15,11 @@ use crate::browser::play::actions::planning::{defer, plan_run};
 use crate::browser::play::actions::screens::{show_run, visit_with};
 use crate::browser::play::playback::Playback;
 use consensus_engine::learning::Lesson;
-use consensus_presentation::authoring::steps::questions::Offer;
-use consensus_presentation::authoring::steps::{LessonStepError, lesson, slide, texts};
-use consensus_presentation::authoring::{Draft, Kind};
-use consensus_presentation::deck::Entry;
-use consensus_presentation::deck::SlideLocation;
+use consensus_teaching::authoring::steps::questions::Offer;
+use consensus_teaching::authoring::steps::{LessonStepError, lesson, slide, texts};
+use consensus_teaching::authoring::{Draft, Kind};
+use consensus_teaching::deck::Entry;
+use consensus_teaching::deck::SlideLocation;
 use serde_json::Value;
 use std::rc::Rc;
 

@@ -6,8 +6,8 @@ use crate::browser::navigation::router::navigate;
 use crate::browser::platform::dom;
 use crate::browser::widgets::field::TextField;
 use crate::route::Page;
-use consensus_presentation::collection::Part;
-use consensus_presentation::outline::{At, Entry, Group, words};
+use consensus_teaching::collection::Part;
+use consensus_teaching::outline::{At, Entry, Group, words};
 use yew::prelude::*;
 
 /// Renders a section for each kind of entry (a [`Part`]), such as lessons or challenges.

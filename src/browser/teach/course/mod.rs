@@ -16,11 +16,11 @@ use crate::browser::platform::storage::use_storage;
 use crate::browser::widgets::field::{Content, TextField};
 use crate::route::{Destination, Page};
 use consensus_engine::learning::is_language_tag;
-use consensus_presentation::authoring::{self, Draft};
-use consensus_presentation::collection::Part;
-use consensus_presentation::deck::words::PRINT;
-use consensus_presentation::learning::words::LOADING;
-use consensus_presentation::outline::{Offer, Outline, words};
+use consensus_teaching::authoring::{self, Draft};
+use consensus_teaching::collection::Part;
+use consensus_teaching::deck::words::PRINT;
+use consensus_teaching::learning::words::LOADING;
+use consensus_teaching::outline::{Offer, Outline, words};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -10,11 +10,11 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
 use crate::browser::platform::storage::use_storage;
 use crate::browser::widgets::file::OpenFile;
-use consensus_presentation::authoring;
-use consensus_presentation::collection::Part;
-use consensus_presentation::outline::{At, Entry, Offer, new_set, words};
 use consensus_simulation::scenario::bounds;
 use consensus_simulation::sorting::CompactSort;
+use consensus_teaching::authoring;
+use consensus_teaching::collection::Part;
+use consensus_teaching::outline::{At, Entry, Offer, new_set, words};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -5,10 +5,10 @@ use super::{EditContext, MAX_LABEL_CHARS};
 use crate::browser::platform::dom;
 use crate::browser::widgets::field::TextField;
 use consensus_engine::learning::practice::MAX_QUESTIONS;
-use consensus_presentation::authoring::{Fields, SetFile};
-use consensus_presentation::homework::words::ID_FIELD;
-use consensus_presentation::outline::{At, count_questions, set_count, words};
-use consensus_presentation::practice::{KINDS, Kind};
+use consensus_teaching::authoring::{Fields, SetFile};
+use consensus_teaching::homework::words::ID_FIELD;
+use consensus_teaching::outline::{At, count_questions, set_count, words};
+use consensus_teaching::practice::{KINDS, Kind};
 use serde_json::Value;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use super::list::PartList;
 use crate::browser::library::drafts::{Key, edit_draft};
 use crate::browser::teach::draft_field::{Choice, field, fields};
-use consensus_presentation::authoring::Kind;
-use consensus_presentation::authoring::steps::{lesson, texts, words};
-use consensus_presentation::authoring::{Fields, LessonFile, StepFile};
+use consensus_teaching::authoring::Kind;
+use consensus_teaching::authoring::steps::{lesson, texts, words};
+use consensus_teaching::authoring::{Fields, LessonFile, StepFile};
 use serde_json::{Value, json};
 use yew::prelude::*;
 

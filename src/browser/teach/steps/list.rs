@@ -6,8 +6,8 @@ use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
 use crate::browser::teach::actions::drafts::begin_authoring;
 use crate::browser::teach::actions::steps::{arrange_parts, show_part};
-use consensus_presentation::authoring::Kind;
-use consensus_presentation::authoring::steps::{lesson, slide, texts, words};
+use consensus_teaching::authoring::Kind;
+use consensus_teaching::authoring::steps::{lesson, slide, texts, words};
 use serde_json::Value;
 use yew::prelude::*;
 

@@ -10,9 +10,9 @@ use crate::browser::widgets::link::card;
 use crate::browser::workbench::task::Task;
 use crate::browser::workbench::words;
 use crate::route::{Destination, Page};
-use consensus_figures::message_log;
-use consensus_presentation::workbench::words::{ABOUT, WRITE};
+use consensus_audit::message_log;
 use consensus_simulation::scenario::bounds;
+use consensus_workbench::words::{ABOUT, WRITE};
 use yew::prelude::*;
 
 /// Renders a card for each exercise, cards for free coding and for auditing a log, and a button to open an exercise

@@ -21,8 +21,9 @@ use crate::browser::play::headline::{deliver_all_button, tools};
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::notice::notice_line;
-use consensus_presentation::workbench::{self as run, words as run_words};
+use consensus_workbench as run;
 use consensus_workbench::Scope;
+use consensus_workbench::words as run_words;
 use yew::prelude::*;
 use yewdux::use_store_value;
 

@@ -12,7 +12,7 @@ use crate::browser::workbench::model::{Trust, Workbench};
 use crate::browser::workbench::state::set_editor_note;
 use crate::browser::workbench::words;
 use consensus_simulation::scenario::bounds;
-use consensus_workbench::submission;
+use consensus_teaching::submission;
 use std::fmt::Display;
 use yew::prelude::*;
 

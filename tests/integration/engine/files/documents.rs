@@ -1,9 +1,9 @@
 //! Tests the parsing of hand-written JSON, and the detection of a file's kind, such as a challenge or saved progress.
 
-use super::case;
 use consensus_engine::learning::Document;
 use consensus_simulation::input;
 use consensus_simulation::scenario::{Scenario, bounds, json};
+use test_support::user_files::case;
 
 fn document(bytes: &[u8]) -> Result<Document, String> {
     Document::from_json(&input::text(bytes).map_err(|error| error.to_string())?).map_err(|error| error.to_string())

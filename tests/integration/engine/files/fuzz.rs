@@ -1,57 +1,14 @@
-//! Fuzzes the parsers of text, links, class tables and JSON. Valid data must round-trip, and any other input must be
+//! Fuzzes the parsers of text, links and JSON. Valid data must round-trip, and any other input must be
 //! accepted or rejected with a one-line error, without a panic.
-//!
-//! `FUZZ_SEED` sets the first seed.
 
-use super::{RUN, case, challenge, links, utf_16};
+use super::links;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;
 use consensus_engine::learning::Document;
-use consensus_engine::learning::class::{self, Table};
 use consensus_simulation::input;
 use consensus_simulation::scenario::{json, link};
-use std::panic::{AssertUnwindSafe, catch_unwind};
-use test_support::effort::TestEffort;
-use test_support::random_scenarios::Random;
-
-fn for_each_input(check: impl Fn(&mut Random)) {
-    for seed in TestEffort::new(500, 3_000).overridden_by("FUZZ_INPUTS").seeds_from("FUZZ_SEED", 1) {
-        let checked = catch_unwind(AssertUnwindSafe(|| check(&mut Random(seed.wrapping_mul(0x2545_F491_4F6C_DD1D)))));
-        assert!(checked.is_ok(), "FUZZ_SEED={seed} FUZZ_INPUTS=1 repeats this failure");
-    }
-}
-
-fn choose<'a, T>(random: &mut Random, items: &'a [T]) -> &'a T {
-    &items[random.index(items.len())]
-}
-
-/// Concatenates up to `max_pieces` randomly chosen pieces.
-fn random_text(random: &mut Random, pieces: &[&str], max_pieces: usize) -> String {
-    (0..random.index(max_pieces + 1)).map(|_| *choose(random, pieces)).collect()
-}
-
-/// Replaces up to three short ranges, each with one of `pieces` or with a random byte.
-fn mutate(random: &mut Random, bytes: &[u8], pieces: &[&str]) -> Vec<u8> {
-    let mut bytes = bytes.to_vec();
-    for _ in 0..=random.index(3) {
-        let start = random.index(bytes.len() + 1);
-        let end = bytes.len().min(start + random.index(4));
-        let new =
-            if random.index(4) == 0 { vec![random.bits() as u8] } else { choose(random, pieces).as_bytes().to_vec() };
-        bytes.splice(start..end, new);
-    }
-    bytes
-}
-
-fn assert_single_line(message: &str) {
-    assert!((1..2000).contains(&message.len()) && !message.contains(char::is_control), "{message:?}");
-}
-
-/// Returns a link with `bytes` as its payload and a valid checksum.
-fn link_with_checksum(prefix: &str, bytes: &[u8]) -> String {
-    let checksum = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(bytes).to_le_bytes();
-    format!("{prefix}{}", BASE64URL.encode([bytes, &checksum].concat()))
-}
+use test_support::fuzz::{assert_single_line, choose, for_each_input, link_with_checksum, mutate, random_text};
+use test_support::user_files::{RUN, case, utf_16};
 
 #[test]
 fn text_survives_each_encoding_and_mutated_bytes_give_plain_text_or_an_error() {
@@ -107,87 +64,6 @@ fn mutated_v1_links_are_decoded_or_rejected() {
             }
             Err(message) => assert_single_line(&message.to_string()),
         }
-    });
-}
-
-#[test]
-fn a_written_table_is_read_back() {
-    let characters = ["a", "é", "名", ",", ";", "|", "\"", "'", "-", "=", "#"];
-    let prose = ["Hi", ",", ";", " ", "\t", "\n", "\"", "|", "<p>", "&amp;", "impossible"];
-    for_each_input(|random| {
-        let mut writer = csv::WriterBuilder::new();
-        let style = *choose(random, &[csv::QuoteStyle::Always, csv::QuoteStyle::Necessary]);
-        let end = *choose(random, &[csv::Terminator::CRLF, csv::Terminator::Any(b'\n')]);
-        writer.delimiter(*choose(random, b",;\t")).quote_style(style).terminator(end);
-        let mut writer = writer.from_writer(Vec::new());
-        writer.write_record(["Name", "Answer"]).unwrap();
-        let mut written = Vec::new();
-        for _ in 0..=random.index(3) {
-            let (name, link) = (
-                format!("A{}z", random_text(random, &characters, 3)),
-                link_with_checksum("#v2.", &random.bits().to_le_bytes()),
-            );
-            let answer = format!("{} {link} {}", random_text(random, &prose, 3), random_text(random, &prose, 3));
-            writer.write_record([&name, &answer]).unwrap();
-            written.push((name, link));
-        }
-        let text = String::from_utf8(writer.into_inner().unwrap()).unwrap();
-        let table = Table::read(text.as_bytes()).unwrap();
-        let found = Vec::from_iter(table.rows.iter().map(|row| (row.name.clone(), row.first_answer())));
-        assert_eq!((found, table.has_heading_row()), (written, true), "{text}");
-    });
-}
-
-#[test]
-fn any_table_is_marked_and_exported_or_rejected() {
-    let link = link_with_checksum("#v2.", b"not a run");
-    let pieces = [
-        &link,
-        &link[..9],
-        &link[9..],
-        "https://a.org/?x",
-        "impossible",
-        "&",
-        "Name",
-        "Link",
-        "Ada",
-        "é",
-        "a@b.c",
-        "9:15",
-        "=",
-        "sep=;",
-        "# ",
-        ",",
-        ",",
-        ";",
-        "\t",
-        "|",
-        " ",
-        "\"",
-        "\"",
-        "\n",
-        "\n",
-        "\r",
-        "<p>",
-        "<a ",
-        ">",
-        "&#10;",
-        "\u{feff}",
-    ];
-    let challenge = challenge("unseat-a-leader");
-    for_each_input(|random| {
-        let text = random_text(random, &pieces, 16);
-        let table = match Table::read(text.as_bytes()) {
-            Ok(table) => table,
-            Err(message) => return assert_single_line(&message.to_string()),
-        };
-        table.notices.iter().chain(table.rows.iter().map(|row| &row.name)).for_each(|text| assert_single_line(text));
-        assert!(table.rows.is_sorted_by(|previous, next| previous.line < next.line), "{text:?}");
-        assert!(table.rows.iter().all(|row| row.cells.len() <= table.columns.len()), "{text:?}");
-        let marks: Vec<_> = class::mark_all(&challenge, &table.rows, 1).collect();
-        let exported = class::to_csv(&table, &marks);
-        assert_eq!(exported.lines().count(), table.rows.len() + 1, "{text:?}");
-        assert!(!exported.contains("\n\"="), "{text:?}");
     });
 }
 

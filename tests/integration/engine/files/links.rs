@@ -1,9 +1,9 @@
 //! Tests the decoding of links to runs: those of earlier releases, and those that an email client or a learning
 //! platform has quoted, escaped, redirected or split across lines.
 
-use super::{ADDRESS, RUN, case, utf_16, wrap};
 use consensus_engine::session::Session;
 use consensus_simulation::scenario::{Recording, link};
+use test_support::user_files::{ADDRESS, RUN, case, utf_16, wrap};
 
 #[test]
 fn v1_links_still_open_the_same_runs() {

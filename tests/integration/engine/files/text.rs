@@ -1,7 +1,7 @@
 //! Tests the decoding of text files: encodings, byte order marks and line endings.
 
-use super::{case, utf_16};
 use consensus_simulation::input::{self, Encoding};
+use test_support::user_files::{case, utf_16};
 
 #[test]
 fn every_encoding_gives_the_same_text() {

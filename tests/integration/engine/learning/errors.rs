@@ -1,6 +1,5 @@
-//! Tests that errors in course files and class tables carry their cause and location as data.
+//! Tests that errors in course files carry their cause and location as data.
 
-use consensus_engine::learning::class::{Table, TableError, bounds};
 use consensus_engine::learning::{Collection, DocumentError, DocumentProblem};
 use serde_json::json;
 
@@ -15,13 +14,4 @@ fn an_error_in_an_inline_challenge_has_both_paths() {
     let DocumentError::Rule(field) = *cause else { panic!("{cause:?}") };
     assert_eq!(field.path, "scenario");
     assert_eq!(field.cause, DocumentProblem::UnknownScenario { name: "typo".to_owned() });
-}
-
-#[test]
-fn a_row_that_is_too_wide_reports_its_line_and_the_limit() {
-    let text = format!("name,link\n{}x\n", "x,".repeat(bounds::COLUMNS));
-    let error = Table::read(text.as_bytes()).unwrap_err();
-
-    let TableError::TooManyColumns { line, found, max } = error else { panic!("{error:?}") };
-    assert_eq!((line, found, max), (2, bounds::COLUMNS + 1, bounds::COLUMNS));
 }

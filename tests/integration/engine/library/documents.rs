@@ -4,6 +4,7 @@
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::Problem;
 use consensus_protocols::protocols::registry;
+use test_support::sources;
 
 /// Returns the row of one protocol in the glossary.
 fn glossary_row(info: &AnyProtocol) -> String {
@@ -66,7 +67,7 @@ fn append_sources(folder: &std::path::Path, all: &mut String) {
 #[test]
 fn every_deviation_is_pinned_by_a_test() {
     let mut tests = String::new();
-    for folder in [".", "../../crates"] {
+    for folder in [".", "../../crates", "../../addons"] {
         append_sources(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut tests);
     }
     let file = document("deviations.md");
@@ -83,7 +84,7 @@ fn every_deviation_is_pinned_by_a_test() {
 
 /// Returns the words in backquotes that begin with one of the project's folders.
 fn quoted_paths(text: &str) -> impl Iterator<Item = &str> {
-    const FOLDERS: [&str; 7] = ["crates/", "src/", "www/", "tests/", "docs/", "tools/", "benches/"];
+    const FOLDERS: [&str; 8] = ["crates/", "addons/", "src/", "www/", "tests/", "docs/", "tools/", "benches/"];
     text.split('`').skip(1).step_by(2).filter(|word| {
         FOLDERS.iter().any(|folder| word.starts_with(folder)) && !word.contains(['<', '*', ' ', '…', '{'])
     })
@@ -122,10 +123,9 @@ fn documents_name_files_that_exist() {
 #[test]
 fn comments_name_files_that_exist() {
     let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let crates = std::fs::read_dir(root.join("crates")).expect("crates").map(|entry| entry.expect("an entry").path());
     let others = ["src", "tests", "tools/xtask"].map(|folder| root.join(folder));
     let mut missing = Vec::new();
-    for folder in crates.filter(|path| path.is_dir()).chain(others) {
+    for folder in sources::packages("crates").chain(sources::packages("addons")).chain(others) {
         let mut code = String::new();
         append_sources(&folder, &mut code);
         let comments = code.lines().map(str::trim_start).filter(|line| line.starts_with("//"));
@@ -145,9 +145,9 @@ fn the_manual_names_labels_that_exist() {
         "crates/views/src",
         "crates/narration/src",
         "crates/stage/src",
-        "crates/player/src",
-        "crates/figures/src",
         "crates/presentation/src",
+        "crates/figures/src",
+        "addons",
     ] {
         append_sources(&root.join(folder), &mut code);
     }

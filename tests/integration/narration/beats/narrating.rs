@@ -4,8 +4,8 @@
 use consensus_engine::session::Session;
 use consensus_narration::beats::BeatClaim;
 use consensus_narration::command::input;
-use consensus_player::player::{Player, SPEEDS};
-use consensus_player::view::ViewOptions;
+use consensus_presentation::player::{Player, SPEEDS};
+use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Scenario, Verb};

@@ -3,8 +3,8 @@
 
 use consensus_engine::session::Session;
 use consensus_narration::beats::{self, BeatClaim};
-use consensus_player::player::Player;
-use consensus_player::view::ViewOptions;
+use consensus_presentation::player::Player;
+use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Verb, link};

@@ -2,7 +2,7 @@
 
 use crate::claims::known_cases::open;
 use consensus_engine::session::Session;
-use consensus_player::compare::{self, Comparing, FaultChoice, Kind, Reason, words};
+use consensus_presentation::compare::{self, Comparing, FaultChoice, Kind, Reason, words};
 use consensus_protocols::protocol::{LivenessCondition, NodeId};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Model, Recording, Scenario, Step, Verb, library};

@@ -199,7 +199,7 @@ fn each_network_is_named_as_a_cause() {
             };
             let until = |session: &mut Session, phrase: &str| {
                 let limit = session.world().now() + 20_000_000;
-                let says = |view: &consensus_player::view::View| {
+                let says = |view: &consensus_presentation::view::View| {
                     format!("{} {:?}", view.headline.title, view.headline.lead).contains(phrase)
                 };
                 while !says(&view(session)) {

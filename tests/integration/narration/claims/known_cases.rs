@@ -2,8 +2,8 @@
 
 use consensus_engine::session::Session;
 use consensus_narration::details::Details;
-use consensus_player::player::status::PlaybackStatus;
-use consensus_player::view::{View, ViewCache, ViewOptions};
+use consensus_presentation::player::status::PlaybackStatus;
+use consensus_presentation::view::{View, ViewCache, ViewOptions};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Scenario, link};
 use consensus_views::state::sides::SideNote;

@@ -5,7 +5,7 @@ use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::session::Session;
 use consensus_narration::beats::Story;
 use consensus_narration::details::node::{NodeDetail, WorldBefore};
-use consensus_player::timeline;
+use consensus_presentation::timeline;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Recording, Scenario, library};
 use serde_json::{Value, json};

@@ -4,8 +4,8 @@
 use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::session::Session;
 use consensus_narration::headline::{Headline, Try};
-use consensus_player::player::Player;
-use consensus_player::view::ViewOptions;
+use consensus_presentation::player::Player;
+use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::diagnosis::stall::RootCause;

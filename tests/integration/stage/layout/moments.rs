@@ -3,7 +3,7 @@
 
 use consensus_engine::session::Session;
 use consensus_narration::beats::{self, Beat};
-use consensus_player::player::scene::Scene;
+use consensus_presentation::player::scene::Scene;
 use consensus_protocols::protocol::liars::{FIRST_LIAR, LIARS, SECOND_FACE};
 use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_simulation::scenario::{Action, Scenario, Verb, library};

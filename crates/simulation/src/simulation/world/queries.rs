@@ -177,6 +177,11 @@ impl World {
         self.cluster.failure(&|value| self.values.show(value))
     }
 
+    /// Returns the name and a description of the rule about a single node that a user's program has broken.
+    pub fn broken_rule(&self) -> Option<(&'static str, String)> {
+        self.cluster.broken_rule(&|value| self.values.show(value))
+    }
+
     /// Returns the protocol state of all nodes.
     pub fn cluster(&self) -> &dyn Cluster {
         &*self.cluster

@@ -1,9 +1,9 @@
 //! The timeline's time axis, with its scale, outages, event markers and labels. Lengths are in pixels.
 
 use super::AXIS_Y;
-use consensus_player::timeline::curve::{Disruption, Mark, MarkKind};
-use consensus_player::timeline::outages::Outage;
-use consensus_player::timeline::words;
+use consensus_presentation::timeline::curve::{Disruption, Mark, MarkKind};
+use consensus_presentation::timeline::outages::Outage;
+use consensus_presentation::timeline::words;
 use consensus_views::geometry::px;
 use std::ops::Range;
 use yew::prelude::*;

@@ -13,8 +13,7 @@ use crate::browser::play::playback::Playback;
 use crate::browser::widgets::glossary::Terms;
 use crate::route::{Destination, Page};
 use consensus_narration::command::input;
-use consensus_player::map;
-use consensus_presentation::workbench;
+use consensus_presentation::map;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Model, Scenario};
@@ -24,6 +23,7 @@ use consensus_views::network::NetworkStatus;
 use consensus_views::protocols;
 use consensus_views::setup::{self, words};
 use consensus_views::state::origin::is_javascript;
+use consensus_workbench as workbench;
 use yew::prelude::*;
 
 /// The cluster sizes that the user can choose from.

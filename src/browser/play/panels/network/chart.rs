@@ -2,8 +2,8 @@
 
 use crate::browser::platform::dom;
 use crate::browser::play::run::use_run;
-use consensus_player::network_panel::chart::{Sample, TimingChart};
-use consensus_player::network_panel::{chart_words, words};
+use consensus_presentation::network_panel::chart::{Sample, TimingChart};
+use consensus_presentation::network_panel::{chart_words, words};
 use consensus_views::geometry::px;
 
 use yew::prelude::*;
