@@ -8,7 +8,7 @@
 //!
 //! # Accepted input
 //!
-//! - **Encoding:** UTF-8 or UTF-16, with or without a byte order mark; otherwise Windows-1252, with a notice. Any line
+//! - **Encoding:** UTF-8, UTF-16 with a byte order mark, or an older one such as Windows-1252, with a notice. Any line
 //!   endings.
 //! - **Format:** CSV as in RFC 4180, with commas, semicolons, tabs or bars; Excel's `sep=` line; or a plain list. A
 //!   workbook must be saved as CSV first.

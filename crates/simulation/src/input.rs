@@ -1,8 +1,9 @@
 //! Decodes the bytes of a file into text. Both the web page and the command line read all files through this module.
 //!
-//! A file may be in UTF-8, UTF-16 or Windows-1252, with or without a byte order mark, and with any line endings. The
-//! decoded text has no byte order mark, and its lines end in `\n`.
+//! The decoded text has no byte order mark, and its lines end in `\n`.
 
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::Encoding;
 use flate2::bufread::MultiGzDecoder;
 use std::borrow::Cow;
 use std::io::Read;
@@ -38,8 +39,8 @@ pub enum FileError {
     TooLargeUnpacked { max_bytes: usize },
     #[error("the file is compressed with gzip, but damaged or incomplete")]
     DamagedGzip,
-    #[error("the file is damaged UTF-16 text; save it again, in UTF-8")]
-    DamagedUtf16,
+    #[error("the file is damaged {encoding} text, or mixes encodings; save it again, in UTF-8")]
+    Undecodable { encoding: &'static str },
     #[error("the file is a workbook, a document or a ZIP archive; save it as CSV or plain text, or unpack it")]
     Zip,
     #[error("the file is an Excel workbook or a Word document; save it as CSV or plain text")]
@@ -53,20 +54,8 @@ pub enum FileError {
     #[error("the file is a tar archive; unpack it first")]
     Tar,
     /// The file contains a zero byte, and its format is not recognised.
-    #[error("the file is not text; save it as plain text in UTF-8")]
+    #[error("the file is not text, or is UTF-16 without a byte order mark; save it as plain text in UTF-8")]
     Binary,
-}
-
-/// The encoding in which a file was read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Encoding {
-    /// UTF-8.
-    Utf8,
-    /// UTF-16, in either byte order.
-    Utf16,
-    /// Windows-1252. This is a guess: other old encodings look the same, and their accented letters come out wrong.
-    Windows1252,
 }
 
 /// The first bytes of a gzip file.
@@ -76,8 +65,11 @@ pub const GZIP: &[u8] = b"\x1F\x8B";
 const TAR_SIGNATURE: &[u8] = b"ustar";
 const TAR_SIGNATURE_OFFSET: usize = 257;
 
-/// How many bytes at the start of a file are inspected to detect UTF-16.
-const UTF_16_SAMPLE_BYTES: usize = 512;
+/// The detector is slow, so it reads only this many bytes from the first one that is not ASCII.
+const DETECTION_BYTES: usize = 2048;
+
+/// The detector prefers the encoding that is usual for a top-level domain. For this one, that is Windows-1252.
+const WESTERN_DOMAIN: &[u8] = b"uk";
 
 /// The first bytes of file formats that users mistake for text, each with its error.
 const NON_TEXT_SIGNATURES: &[(&[u8], FileError)] = &[
@@ -86,13 +78,6 @@ const NON_TEXT_SIGNATURES: &[(&[u8], FileError)] = &[
     (b"%PDF-", FileError::Pdf),
     (b"{\\rtf", FileError::RichText),
     (GZIP, FileError::Gzip),
-];
-
-/// The characters for the bytes 0x80 to 0x9F in Windows-1252. Every other byte equals its code point. An encoding
-/// library would add the tables of every other encoding to the web page's download.
-const WINDOWS_1252: [char; 32] = [
-    '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}', '\u{90}', '‘', '’',
-    '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
 ];
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
@@ -131,24 +116,27 @@ pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, FileError> {
     decode(bytes).map(|(text, _)| text)
 }
 
-/// Returns the text of a file, as [`text`] does, and its encoding.
-pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), FileError> {
-    let (text, encoding) = match (detect_utf_16(bytes), std::str::from_utf8(bytes)) {
-        (Some(read_unit), _) => (decode_utf_16(bytes, read_unit)?.into(), Encoding::Utf16),
-        (None, Ok(text)) => (text.into(), Encoding::Utf8),
-        (None, Err(_)) => {
-            reject_non_text(bytes)?;
-            (decode_windows_1252(bytes).into(), Encoding::Windows1252)
-        }
-    };
-    let text = normalize_lines(text);
-    reject_non_text(text.as_bytes())?;
-    Ok((text, encoding))
+/// Returns the text of a file, as [`text`] does, and the name of its encoding if that is only a guess.
+pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<&'static str>), FileError> {
+    let sample = &bytes[..bytes.len().min(Encoding::ascii_valid_up_to(bytes) + DETECTION_BYTES)];
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(sample, sample.len() == bytes.len());
+    let (text, encoding, has_errors) = detector.guess(Some(WESTERN_DOMAIN), Utf8Detection::Allow).decode(bytes);
+
+    let is_unicode = encoding.output_encoding() == encoding_rs::UTF_8;
+    reject_non_text(if is_unicode { text.as_bytes() } else { bytes })?;
+    let has_utf_8_line =
+        || bytes.split(|byte| *byte == b'\n').any(|line| !line.is_ascii() && str::from_utf8(line).is_ok());
+    if has_errors || (encoding.is_single_byte() && has_utf_8_line()) {
+        return Err(FileError::Undecodable { encoding: encoding.name() });
+    }
+    Ok((normalize_lines(text), (!is_unicode).then(|| encoding.name())))
 }
 
 /// Returns whether a file that begins with `bytes` can be split into lines before it is decoded.
 pub fn has_plain_lines(bytes: &[u8]) -> bool {
-    detect_utf_16(bytes).is_none() && !NON_TEXT_SIGNATURES.iter().any(|(signature, _)| bytes.starts_with(signature))
+    let is_utf_16 = Encoding::for_bom(bytes).is_some_and(|(encoding, _)| encoding != encoding_rs::UTF_8);
+    !is_utf_16 && !NON_TEXT_SIGNATURES.iter().any(|(signature, _)| bytes.starts_with(signature))
 }
 
 fn reject_non_text(bytes: &[u8]) -> Result<(), FileError> {
@@ -157,46 +145,6 @@ fn reject_non_text(bytes: &[u8]) -> Result<(), FileError> {
         None if bytes.contains(&0) => Err(FileError::Binary),
         None => Ok(()),
     }
-}
-
-/// Returns the function that reads a code unit in the file's byte order, or `None` if the file is not UTF-16. Without a
-/// byte order mark, the order is inferred from the zero bytes of ASCII characters.
-fn detect_utf_16(bytes: &[u8]) -> Option<fn([u8; 2]) -> u16> {
-    let (units, _) = bytes[..bytes.len().min(UTF_16_SAMPLE_BYTES)].as_chunks::<2>();
-    let mostly = |ascii: fn(&&[u8; 2]) -> bool| units.iter().filter(ascii).count() * 2 > units.len();
-    match units.first()? {
-        [0xFF, 0xFE] => Some(u16::from_le_bytes),
-        [0xFE, 0xFF] => Some(u16::from_be_bytes),
-        _ if mostly(|unit| matches!(unit, [1..=0x7F, 0])) => Some(u16::from_le_bytes),
-        _ if mostly(|unit| matches!(unit, [0, 1..=0x7F])) => Some(u16::from_be_bytes),
-        _ => None,
-    }
-}
-
-fn decode_utf_16(bytes: &[u8], read_unit: fn([u8; 2]) -> u16) -> Result<String, FileError> {
-    let (units, rest) = bytes.as_chunks::<2>();
-    let text: Result<String, _> = char::decode_utf16(units.iter().copied().map(read_unit)).collect();
-    match text {
-        Ok(text) if rest.is_empty() => Ok(text),
-        _ => Err(FileError::DamagedUtf16),
-    }
-}
-
-/// Decodes each line as UTF-8 if it is valid, and otherwise as Windows-1252. Concatenated files can mix the two.
-fn decode_windows_1252(bytes: &[u8]) -> String {
-    let decode_byte = |&byte: &u8| match byte {
-        0x80..=0x9F => WINDOWS_1252[usize::from(byte - 0x80)],
-        _ => char::from(byte),
-    };
-    let mut text = String::with_capacity(bytes.len());
-    let bytes = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes);
-    for line in bytes.split_inclusive(|byte| matches!(byte, b'\n' | b'\r')) {
-        match std::str::from_utf8(line) {
-            Ok(line) => text.push_str(line),
-            Err(_) => text.extend(line.iter().map(decode_byte)),
-        }
-    }
-    text
 }
 
 /// Converts line endings to `\n`, and removes the MS-DOS end-of-file marker and byte order marks. In concatenated

@@ -30,7 +30,7 @@ fn every_form_of_the_example_has_the_same_finding() {
         EXAMPLE.into(),
         format!("\u{feff}{}", EXAMPLE.replace('\n', "\r\n")).into(),
         EXAMPLE.replace('\n', "\r").into(),
-        EXAMPLE.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        format!("\u{feff}{EXAMPLE}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
         EXAMPLE.bytes().map(|byte| if byte == b'/' { 0xE9 } else { byte }).collect(),
         packed.finish().unwrap(),
         each_line(|line| format!("\u{1b}[32m{{main}} {{Term:1}} {line} done\u{1b}[0m")).into(),

@@ -7,7 +7,8 @@ use super::error::TableError;
 use super::meaning::Meaning;
 use super::row::{MAX_SHOWN_CHARS, Row, shorten};
 use super::{bounds, heading, records};
-use consensus_simulation::input::{self, Encoding};
+use consensus_simulation::english::upper;
+use consensus_simulation::input;
 use consensus_simulation::sorting::CompactSort;
 
 /// Texts in the first cell that mark a row as a summary, not a student.
@@ -71,11 +72,12 @@ impl Table {
     /// Reads a file as [`Table::read`] does, but its students need not have handed in anything.
     pub fn read_class_list(bytes: &[u8]) -> Result<Table, TableError> {
         input::check_size(bytes.len() as u64, bounds::BYTES)?;
-        let (text, encoding) = input::decode(bytes)?;
+        let (text, guessed_encoding) = input::decode(bytes)?;
         let mut table = Table::parse(&text)?;
-        if encoding == Encoding::Windows1252 {
-            let notice = "the file is read as Windows-1252; if names look wrong, save it as “CSV UTF-8”";
-            table.notices.insert(0, notice.to_owned());
+        if let Some(encoding) = guessed_encoding {
+            let notice =
+                format!("the file is read as {}; if names look wrong, save it as “CSV UTF-8”", upper(encoding));
+            table.notices.insert(0, notice);
         }
         Ok(table)
     }
