@@ -3,14 +3,18 @@
 //! Each distinct character gets its own code, so even one without a glyph can be searched for and copied.
 
 use super::File;
-use super::truetype::{MISSING_GLYPH, TrueType};
 use crate::error::PrefixError;
 use anyhow::Result;
 use pdf_writer::types::{CidFontType, FontFlags, SystemInfo, UnicodeCmap};
 use pdf_writer::{Name, Rect, Ref, Str};
+use skrifa::instance::{LocationRef, Size};
+use skrifa::{FontRef, MetadataProvider};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use subsetter::GlyphRemapper;
+
+/// The glyph that is shown for characters that a font lacks.
+const MISSING_GLYPH: u16 = 0;
 
 const IDENTITY: SystemInfo<'_> = SystemInfo { registry: Str(b"Adobe"), ordering: Str(b"Identity"), supplement: 0 };
 
@@ -21,7 +25,7 @@ const RIGHT_TO_LEFT: [RangeInclusive<char>; 3] =
 /// A font, and the characters that have been encoded with it so far.
 pub struct Font {
     name: &'static str,
-    file: TrueType,
+    file: &'static [u8],
     used: BTreeMap<char, EncodedChar>,
 }
 
@@ -36,22 +40,26 @@ struct EncodedChar {
 
 impl Font {
     pub fn regular() -> Font {
-        Font { name: "DejaVuSans", file: TrueType(dejavu::sans::regular()), used: BTreeMap::new() }
+        Font { name: "DejaVuSans", file: dejavu::sans::regular(), used: BTreeMap::new() }
     }
 
     pub fn bold() -> Font {
-        Font { name: "DejaVuSans-Bold", file: TrueType(dejavu::sans::bold()), used: BTreeMap::new() }
+        Font { name: "DejaVuSans-Bold", file: dejavu::sans::bold(), used: BTreeMap::new() }
     }
 
     /// Returns the codes of `text`, and its width as a multiple of the font's size.
     pub fn encode(&mut self, text: impl Iterator<Item = char>) -> (Vec<u8>, f32) {
+        let font = FontRef::new(self.file).expect("a built-in font");
+        let charmap = font.charmap();
+        let metrics = font.glyph_metrics(Size::new(1000.0), LocationRef::default());
         let mut codes = Vec::new();
         let mut width = 0.0;
         for character in text {
             let code = u16::try_from(self.used.len() + 1).unwrap_or(u16::MAX);
             let encoded = self.used.entry(character).or_insert_with(|| {
-                let glyph = self.file.glyph(character);
-                EncodedChar { code, glyph, width: self.file.width(glyph) }
+                let glyph = charmap.map(character).unwrap_or_default();
+                let width = metrics.advance_width(glyph).unwrap_or_default().round();
+                EncodedChar { code, glyph: glyph.to_u32() as u16, width }
             });
             codes.extend(encoded.code.to_be_bytes());
             width += encoded.width / 1000.0;
@@ -76,7 +84,7 @@ impl Font {
         let mut remapper = GlyphRemapper::new();
         let glyphs = [MISSING_GLYPH].into_iter().chain(characters.iter().map(|encoded| remapper.remap(encoded.glyph)));
         let glyphs: Vec<u8> = glyphs.flat_map(u16::to_be_bytes).collect();
-        let subset = subsetter::subset(self.file.0, 0, &remapper).prefix_error("the PDF's font")?;
+        let subset = subsetter::subset(self.file, 0, &remapper).prefix_error("the PDF's font")?;
         let mut unicode = UnicodeCmap::new(Name(b"Custom"), IDENTITY);
         self.used.iter().for_each(|(character, encoded)| unicode.pair(encoded.code, *character));
 

@@ -6,7 +6,6 @@
 
 mod font;
 mod page;
-mod truetype;
 
 use anyhow::Result;
 use consensus_figures::figure::{Document, Size};
