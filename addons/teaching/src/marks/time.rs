@@ -46,27 +46,19 @@ const AT: &[&str] = &["t", "at", "um", "à", "às", "las", "alle", "ore", "om", 
 /// The words that can end a date without a time of day. Any other word might be a time, such as "noon".
 const DATE_ENDINGS: &[&str] = &["", "日", "일", "г", "r"];
 
-/// A local time with minute precision, stored as `[year, month, day, minutes since midnight]`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Time([u32; 4]);
+/// A local time with minute precision.
+pub type Time = jiff::civil::DateTime;
 
-impl Time {
-    /// Returns `None` unless the date is valid and between 2000 and 2099. `year` has two or four digits.
-    fn new(year: &str, month: u32, day: u32, minute: u32) -> Option<Time> {
-        let year = match (year.len(), year.parse::<u32>().ok()?) {
-            (2, year) => 2000 + year,
-            (4, year @ 2000..2100) => year,
-            _ => return None,
-        };
-        let days = match month {
-            2 if year.is_multiple_of(4) => 29,
-            2 => 28,
-            4 | 6 | 9 | 11 => 30,
-            1..=12 => 31,
-            _ => return None,
-        };
-        (1..=days).contains(&day).then_some(Time([year, month, day, minute]))
-    }
+/// Returns `None` unless the date is valid and between 2000 and 2099. `year` has two or four digits.
+fn local_time(year: &str, month: u32, day: u32, minute: u32) -> Option<Time> {
+    let year = match (year.len(), year.parse().ok()?) {
+        (2, year) => 2000 + year,
+        (4, year @ 2000..2100) => year,
+        _ => return None,
+    };
+    let [month, day, hour, minute] =
+        [month, day, minute / MINUTES_PER_HOUR, minute % MINUTES_PER_HOUR].map(i8::try_from);
+    Time::new(year, month.ok()?, day.ok()?, hour.ok()?, minute.ok()?, 0, 0).ok()
 }
 
 /// The earliest and the latest minute that a timestamp can mean.
@@ -200,7 +192,7 @@ impl<'a> Tokens<'a> {
         };
 
         let time = |year: &Number, month: u32, day: &Number| {
-            let at = |minute| Time::new(year.digits, month, day.value()?, minute);
+            let at = |minute| local_time(year.digits, month, day.value()?, minute);
             Some(Span { earliest: at(earliest)?, latest: at(latest)? })
         };
         match &self.date[..] {
@@ -335,6 +327,7 @@ fn named_months(before: &str, between: &str) -> Option<[u32; 2]> {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
+    use jiff::civil::date;
 
     /// Returns the earliest minute of each reading, on a 24-hour clock.
     fn read(text: &str) -> [Option<Time>; 2] {
@@ -364,9 +357,9 @@ mod tests {
             "asteartea, 2026(e)ko urriaren 13(e)an, 21:05(e)tan",
             "2026年10月13日下午9:05",
         ] {
-            assert_eq!(read(text), [Some(Time([2026, 10, 13, 21 * 60 + 5])); 2], "{text}");
+            assert_eq!(read(text), [Some(date(2026, 10, 13).at(21, 5, 0, 0)); 2], "{text}");
         }
-        assert_eq!(read("2026-10-13 12:05 AM")[0], Some(Time([2026, 10, 13, 5])));
+        assert_eq!(read("2026-10-13 12:05 AM")[0], Some(date(2026, 10, 13).at(0, 5, 0, 0)));
     }
 
     #[test]
@@ -393,8 +386,8 @@ mod tests {
 
     #[test]
     fn a_month_is_a_whole_word_and_can_have_two_meanings() {
-        assert_eq!(read("5. marraskuuta 2026"), [Some(Time([2026, 11, 5, 0])); 2]);
-        assert_eq!(read("5 listopada 2026"), [10, 11].map(|month| Some(Time([2026, month, 5, 0]))));
+        assert_eq!(read("5. marraskuuta 2026"), [Some(date(2026, 11, 5).at(0, 0, 0, 0)); 2]);
+        assert_eq!(read("5 listopada 2026"), [10, 11].map(|month| Some(date(2026, month, 5).at(0, 0, 0, 0))));
     }
 
     #[test]
@@ -418,8 +411,8 @@ mod tests {
 
     #[test]
     fn slashes_can_have_two_meanings_and_other_texts_have_none() {
-        assert_eq!(read("3/4/2026"), [Some(Time([2026, 4, 3, 0])), Some(Time([2026, 3, 4, 0]))]);
-        assert_eq!(read("10/13/2026 0:07"), [None, Some(Time([2026, 10, 13, 7]))]);
+        assert_eq!(read("3/4/2026"), [Some(date(2026, 4, 3).at(0, 0, 0, 0)), Some(date(2026, 3, 4).at(0, 0, 0, 0))]);
+        assert_eq!(read("10/13/2026 0:07"), [None, Some(date(2026, 10, 13).at(0, 7, 0, 0))]);
         for text in ["", "-", "3 secs", "9:15", "1001001", "100.00", "2026-13-01", "2026-10-13 25:00"] {
             assert_eq!(read(text), [None; 2], "{text}");
         }

@@ -1,5 +1,7 @@
 //! Parses the timestamps in a history file, which are numbers or dates, into values that can be compared.
 
+use jiff::Timestamp;
+use jiff::tz::Offset;
 use serde_json::{Number, Value as Json};
 
 const BILLION: i128 = 1_000_000_000;
@@ -8,8 +10,7 @@ const MAX_DIGITS_SEARCHED: usize = 64;
 /// A timestamp in any unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Time {
-    whole: i64,
-    billionths: u32,
+    billionths: i128,
 }
 
 impl Time {
@@ -39,59 +40,25 @@ impl Time {
     }
 
     fn parse_clock(text: &str) -> Option<Time> {
-        if !text.contains(':') {
+        // Without its seconds, a time could be a host and a port.
+        if text.matches(':').count() < 2 {
             return None;
         }
-        Time::parse_date(text).or_else(|| Time::parse_date(&format!("2000-01-01T{text}")))
+        let iso = text.trim_end_matches("UTC").trim_end().replace('/', "-").replace(" +", "+").replace(" -", "-");
+        let has_date = iso.find('-') < iso.find(':') && iso.contains('-');
+        let iso = if has_date { iso } else { format!("2000-01-01T{iso}") };
+        let in_utc = || Offset::UTC.to_timestamp(iso.parse().ok()?).ok();
+        let instant = iso.parse::<Timestamp>().ok().or_else(in_utc)?;
+        Some(Time { billionths: instant.as_nanosecond() })
     }
 
     fn from_number(number: &Number) -> Option<Time> {
         if let Some(whole) = number.as_i64() {
-            return Some(Time { whole, billionths: 0 });
+            return Some(Time { billionths: i128::from(whole) * BILLION });
         }
 
         // Printing nine decimals and dropping the point multiplies by a billion: 1.5 becomes 1500000000.
         let digits = format!("{:.9}", number.as_f64()?).replace('.', "");
-        let total: i128 = digits.parse().ok()?;
-        let whole = total.div_euclid(BILLION).try_into().ok()?;
-        Some(Time { whole, billionths: total.rem_euclid(BILLION) as u32 })
+        Some(Time { billionths: digits.parse().ok()? })
     }
-
-    fn parse_date(text: &str) -> Option<Time> {
-        let (whole, rest) = text.split_at_checked("2026-10-05T09:14:02".len())?;
-        let parts = whole.split(['-', '/', 'T', ' ', ':']).map(|part| part.parse::<u16>().ok().map(i64::from));
-        let [year, month, day, hour, minute, second] = parts.collect::<Option<Vec<_>>>()?[..] else { return None };
-
-        // An optional fraction of a second and an optional time zone follow.
-        let rest = rest.strip_prefix(['.', ',']).unwrap_or(rest);
-        let zone = rest.trim_start_matches(|character: char| character.is_ascii_digit());
-        let fraction = &rest[..rest.len() - zone.len()];
-
-        let minutes = (day_number(year, month, day) * 24 + hour) * 60 + minute - offset_minutes(zone.trim())?;
-        // Pad or truncate the fraction to nine digits.
-        let billionths = format!("{fraction:0<9.9}").parse().ok()?;
-        Some(Time { whole: minutes * 60 + second, billionths })
-    }
-}
-
-/// Converts a Gregorian date to a running day number. The formula starts each year in March, so that the leap day comes
-/// last, and uses the fact that every five months from then on have 153 days.
-fn day_number(year: i64, month: i64, day: i64) -> i64 {
-    let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
-    365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day
-}
-
-/// Parses a UTC offset such as `Z`, `+02:00`, `-0530` or `+02` into minutes.
-fn offset_minutes(zone: &str) -> Option<i64> {
-    if matches!(zone, "" | "Z" | "UTC") {
-        return Some(0);
-    }
-    let digits = zone.strip_prefix(['+', '-'])?.replace(':', "");
-    if !matches!(digits.len(), 2 | 4) {
-        return None;
-    }
-
-    let hhmm = i64::from(format!("{digits:0<4}").parse::<u16>().ok()?);
-    let minutes = (hhmm / 100) * 60 + hhmm % 100;
-    Some(if zone.starts_with('-') { -minutes } else { minutes })
 }
