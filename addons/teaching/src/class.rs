@@ -33,6 +33,7 @@ mod name_column;
 mod records;
 mod roles;
 mod row;
+pub(crate) mod spans;
 mod table;
 mod wrapped_links;
 

@@ -31,7 +31,6 @@
 //! fill in that column themselves, because they can enter any ID.
 
 pub mod columns;
-mod csv_spans;
 mod error;
 mod id_matching;
 mod layout;

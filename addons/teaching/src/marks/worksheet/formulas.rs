@@ -5,7 +5,7 @@
 
 use super::Patch;
 use crate::class::escape_formulas;
-use crate::marks::csv_spans::Record;
+use crate::class::spans::Record;
 use crate::marks::layout::Layout;
 use crate::marks::status::contains_keyword;
 

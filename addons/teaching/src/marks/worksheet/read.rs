@@ -2,8 +2,8 @@
 //! or the export of a quiz.
 
 use super::{GradeCell, Worksheet, WorksheetError, formulas};
+use crate::class::spans::{self, Record};
 use crate::class::{Role, Table};
-use crate::marks::csv_spans::{self, Record};
 use crate::marks::layout::{Layout, Maximum};
 use crate::marks::lock::Lock;
 use crate::marks::points::{Points, has_decimal_comma};
@@ -21,7 +21,7 @@ impl Worksheet {
     pub fn parse(file: &[u8], table: &Table) -> Result<Worksheet, WorksheetError> {
         let text = str::from_utf8(file).ok().filter(|text| !text.contains('\0'));
         let text = text.ok_or(WorksheetError::NotUtf8)?;
-        let records: Vec<Record> = csv_spans::records(text, table.separator()).collect();
+        let records = spans::records(text, table.separator());
         let (heading, layout) = find_heading_row(text, &records, table).ok_or(WorksheetError::NoGrades)?;
         let Layout { grade: grade_column, changeable, times, .. } = layout;
         let is_quiz = layout.is_quiz();
