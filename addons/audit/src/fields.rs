@@ -9,6 +9,8 @@ use super::json::{Json, MAX_SHOWN_CHARACTERS, Member, abbreviate, matches_name, 
 use super::names::{FIELD_COUNT, Field, Names};
 use super::pluralize;
 use super::synonyms::{self, Synonym};
+use crate::json::JsonExt;
+use crate::json::display;
 
 /// Separates the type, the names and the values in the result of [`summary`].
 pub(super) const SEPARATOR: char = '\0';
@@ -33,7 +35,7 @@ impl<'a> Fields<'a> {
                 && let Some(nested) = value.object()
             {
                 for (name, value) in nested {
-                    fields.add(&format!("{key}.{name}"), value, names);
+                    fields.add(&format!("{}.{}", &**key, &**name), value, names);
                 }
             } else {
                 fields.add(key, value, names);
@@ -102,7 +104,7 @@ impl<'a> Fields<'a> {
     /// Returns whether a reply grants the vote or accepts the entries, or `None` if no field says so.
     pub fn answer(&self) -> Option<bool> {
         let means_no_error = |error: &Json<'_>| match error {
-            Json::Text(text) => ["", "ok", "none", "nil", "success"].contains(&&*normalize(text)),
+            Json::Str(text) => ["", "ok", "none", "nil", "success"].contains(&&*normalize(text)),
             _ => error.is_empty() || flag(error) == Some(false),
         };
         let stated = [Field::VoteGranted, Field::Success].into_iter().find_map(|field| flag(self.get(field)?));
@@ -114,8 +116,8 @@ impl<'a> Fields<'a> {
 pub(super) fn flag(value: &Json<'_>) -> Option<bool> {
     match value {
         Json::Bool(flag) => Some(*flag),
-        Json::Integer(number @ (0 | 1)) => Some(*number == 1),
-        Json::Text(text) => match &*normalize(text) {
+        Json::Number(_) => value.integer().filter(|number| matches!(number, 0 | 1)).map(|number| number == 1),
+        Json::Str(text) => match &*normalize(text) {
             "true" | "yes" | "ok" => Some(true),
             "false" | "no" => Some(false),
             _ => None,
@@ -143,10 +145,10 @@ pub(super) fn summary(type_name: &str, members: &[Member<'_>]) -> Box<str> {
     for (name, value) in term_fields.chain(other_fields) {
         add(name);
         match value {
-            Json::Text(text) => add(text),
-            Json::List(items) => add(&(pluralize(items.len(), "entry", "entries") + &describe_terms(items))),
+            Json::Str(text) => add(text),
+            Json::Array(items) => add(&(pluralize(items.len(), "entry", "entries") + &describe_terms(items))),
             Json::Null => add("none"),
-            _ => add(&value.to_string()),
+            _ => add(&display(value)),
         }
     }
     // Remove the trailing separator.
@@ -156,7 +158,7 @@ pub(super) fn summary(type_name: &str, members: &[Member<'_>]) -> Box<str> {
 
 /// Returns " of term 2" or " of terms 1 to 3", if the items are entries with terms.
 fn describe_terms(items: &[Json<'_>]) -> String {
-    let term = |item: Option<&Json<'_>>| item?.get("term")?.integer();
+    let term = |item: Option<&Json<'_>>| item?.member("term")?.integer();
     match term(items.first()).zip(term(items.last())) {
         Some((first, last)) if first == last => format!(" of term {first}"),
         Some((first, last)) => format!(" of terms {first} to {last}"),

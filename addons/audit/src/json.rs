@@ -1,9 +1,7 @@
-//! A JSON value that borrows its strings from a line of a log, and so parses several times faster than
-//! `serde_json::Value`. This module also hashes such values, and compares keys regardless of case and punctuation.
+//! Reads the JSON values of a log leniently: keys match regardless of case and punctuation, and `1.0` equals `1`. The
+//! values borrow their strings from the line, and so parse several times faster than `serde_json::Value`.
 
-use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
-use std::borrow::Cow;
-use std::fmt;
+pub(super) use serde_json_borrow::Value as Json;
 
 /// Exceeds the magnitude of every accepted index and term, so it serves as infinity. The sum of two such numbers cannot
 /// overflow.
@@ -19,66 +17,67 @@ pub(super) fn abbreviate(text: &str) -> impl Iterator<Item = char> {
 }
 
 /// A key of an object, and its value.
-pub(super) type Member<'a> = (Cow<'a, str>, Json<'a>);
+pub(super) type Member<'a> = (serde_json_borrow::KeyStrType<'a>, Json<'a>);
 
-#[derive(Clone, Debug, PartialEq)]
-pub(super) enum Json<'a> {
-    Null,
-    Bool(bool),
-    /// A whole number, also if it is written as `1.0`.
-    Integer(i128),
-    Fraction(f64),
-    Text(Cow<'a, str>),
-    List(Vec<Json<'a>>),
-    Object(Vec<Member<'a>>),
+pub(super) trait JsonExt {
+    /// Reads an integer, also from a string, because Protocol Buffers writes 64-bit integers that way.
+    fn integer(&self) -> Option<i64>;
+    fn object(&self) -> Option<&[Member<'_>]>;
+    /// Returns the member with this normalised name, if the value is an object.
+    fn member(&self, name: &str) -> Option<&Json<'_>>;
+    /// Returns whether the value is `null` or `[]`. Encodings such as Go's omit these values, or turn one into the
+    /// other.
+    fn is_empty(&self) -> bool;
+    /// Hashes the value into `state`, ignoring empty members and the order of members.
+    fn fingerprint(&self, state: u64) -> u64;
 }
 
-impl<'a> Json<'a> {
-    /// Reads an integer, also from a string, because Protocol Buffers writes 64-bit integers that way.
-    pub fn integer(&self) -> Option<i64> {
+impl JsonExt for Json<'_> {
+    fn integer(&self) -> Option<i64> {
         let number = match self {
-            Json::Integer(number) => i64::try_from(*number).ok(),
-            Json::Text(text) => text.parse().ok(),
-            _ => None,
+            Json::Str(text) => text.parse().ok(),
+            _ => whole_number(self)?.try_into().ok(),
         };
         number.filter(|number| (-UNBOUNDED..UNBOUNDED).contains(number))
     }
 
-    pub fn text(&self) -> Option<&str> {
-        if let Json::Text(text) = self { Some(text) } else { None }
+    fn object(&self) -> Option<&[Member<'_>]> {
+        Some(self.as_object()?.as_vec())
     }
 
-    pub fn list(&self) -> Option<&[Json<'a>]> {
-        if let Json::List(items) = self { Some(items) } else { None }
-    }
-
-    pub fn object(&self) -> Option<&[Member<'a>]> {
-        if let Json::Object(members) = self { Some(members) } else { None }
-    }
-
-    /// Returns the member with this normalised name, if the value is an object.
-    pub fn get(&self, name: &str) -> Option<&Json<'a>> {
+    fn member(&self, name: &str) -> Option<&Json<'_>> {
         find_member(self.object()?, &[name])
     }
 
-    /// Returns whether the value is `null` or `[]`. Encodings such as Go's omit these values, or turn one into the
-    /// other.
-    pub fn is_empty(&self) -> bool {
-        *self == Json::Null || self.list().is_some_and(<[_]>::is_empty)
+    fn is_empty(&self) -> bool {
+        self.is_null() || self.as_array().is_some_and(<[_]>::is_empty)
     }
 
-    /// Hashes the value into `state`, ignoring empty members and the order of members.
-    pub fn fingerprint(&self, state: u64) -> u64 {
+    fn fingerprint(&self, state: u64) -> u64 {
         match self {
-            Json::Object(members) => fingerprint_of_members(state, members),
-            Json::List(items) => items.iter().fold(state, |state, item| item.fingerprint(state)),
-            Json::Text(text) => hash_bytes(state, text.as_bytes()),
-            Json::Integer(number) => hash_bytes(state, &(*number as u64).to_le_bytes()),
-            Json::Fraction(number) => hash_bytes(state, &number.to_le_bytes()),
+            Json::Object(members) => fingerprint_of_members(state, members.as_vec()),
+            Json::Array(items) => items.iter().fold(state, |state, item| item.fingerprint(state)),
+            Json::Str(text) => hash_bytes(state, text.as_bytes()),
+            Json::Number(number) => {
+                let fraction = || number.as_f64().unwrap_or_default().to_bits();
+                hash_bytes(state, &whole_number(self).map_or_else(fraction, |whole| whole as u64).to_le_bytes())
+            }
             Json::Bool(flag) => hash_bytes(state, &[u8::from(*flag)]),
             Json::Null => hash_bytes(state, &[2]),
         }
     }
+}
+
+/// Returns a whole number, also if it is written as `1.0`.
+fn whole_number(value: &Json<'_>) -> Option<i128> {
+    let from_float =
+        || value.as_f64().filter(|number| number.fract() == 0.0 && number.abs() < 1e19).map(|number| number as i128);
+    value.as_u64().map(i128::from).or(value.as_i64().map(i128::from)).or_else(from_float)
+}
+
+/// Formats a value as JSON, and a whole number without a fraction.
+pub(super) fn display(value: &Json<'_>) -> String {
+    whole_number(value).map_or_else(|| serde_json::to_string(value).unwrap_or_default(), |number| number.to_string())
 }
 
 pub(super) fn fingerprint_of_members(state: u64, members: &[Member<'_>]) -> u64 {
@@ -129,89 +128,4 @@ fn normalizes_to(key: &str, name: &str) -> bool {
 /// Looks up each of the normalised `names` in turn, and returns the first value that is found.
 pub(super) fn find_member<'a, 'b>(object: &'b [Member<'a>], names: &[&str]) -> Option<&'b Json<'a>> {
     names.iter().find_map(|name| object.iter().find(|(key, _)| matches_name(key, name))).map(|(_, value)| value)
-}
-
-impl fmt::Display for Json<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let comma = |index: usize| if index == 0 { "" } else { "," };
-        match self {
-            Json::Null => f.write_str("null"),
-            Json::Bool(flag) => flag.fmt(f),
-            Json::Integer(number) => number.fmt(f),
-            Json::Fraction(number) => serde_json::Value::from(*number).fmt(f),
-            Json::Text(text) => write!(f, "\"{text}\""),
-            Json::List(items) => {
-                f.write_str("[")?;
-                items.iter().enumerate().try_for_each(|(index, item)| write!(f, "{}{item}", comma(index)))?;
-                f.write_str("]")
-            }
-            Json::Object(members) => {
-                f.write_str("{")?;
-                let mut members = members.iter().enumerate();
-                members.try_for_each(|(index, (key, value))| write!(f, "{}\"{key}\":{value}", comma(index)))?;
-                f.write_str("}")
-            }
-        }
-    }
-}
-
-impl<'a> Deserialize<'a> for Json<'a> {
-    fn deserialize<D: Deserializer<'a>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(JsonVisitor)
-    }
-}
-
-struct JsonVisitor;
-
-impl<'a> Visitor<'a> for JsonVisitor {
-    type Value = Json<'a>;
-
-    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("JSON")
-    }
-
-    fn visit_unit<E>(self) -> Result<Json<'a>, E> {
-        Ok(Json::Null)
-    }
-
-    fn visit_bool<E>(self, flag: bool) -> Result<Json<'a>, E> {
-        Ok(Json::Bool(flag))
-    }
-
-    fn visit_i64<E>(self, number: i64) -> Result<Json<'a>, E> {
-        Ok(Json::Integer(number.into()))
-    }
-
-    fn visit_u64<E>(self, number: u64) -> Result<Json<'a>, E> {
-        Ok(Json::Integer(number.into()))
-    }
-
-    fn visit_f64<E>(self, number: f64) -> Result<Json<'a>, E> {
-        let is_whole = number.fract() == 0.0 && number.abs() < 1e19;
-        Ok(if is_whole { Json::Integer(number as i128) } else { Json::Fraction(number) })
-    }
-
-    fn visit_borrowed_str<E>(self, text: &'a str) -> Result<Json<'a>, E> {
-        Ok(Json::Text(text.into()))
-    }
-
-    fn visit_str<E>(self, text: &str) -> Result<Json<'a>, E> {
-        Ok(Json::Text(text.to_owned().into()))
-    }
-
-    fn visit_seq<A: SeqAccess<'a>>(self, mut source: A) -> Result<Json<'a>, A::Error> {
-        let mut items = Vec::new();
-        while let Some(item) = source.next_element()? {
-            items.push(item);
-        }
-        Ok(Json::List(items))
-    }
-
-    fn visit_map<A: MapAccess<'a>>(self, mut source: A) -> Result<Json<'a>, A::Error> {
-        let mut members = Vec::with_capacity(8);
-        while let Some((Json::Text(key), value)) = source.next_entry()? {
-            members.push((key, value));
-        }
-        Ok(Json::Object(members))
-    }
 }

@@ -4,6 +4,7 @@
 //! counts only in what a programmer has named, or as the name of a command.
 
 use super::json::{Json, Member, matches_name, normalize};
+use crate::json::JsonExt;
 
 /// The endings of the names of fields that say what kind of message or entry this is.
 const TAG_ENDINGS: [&str; 15] = [
@@ -41,7 +42,7 @@ const MEMBERSHIP_COMMANDS: [&str; 11] = [
 
 /// Returns the text of a field that is a tag, such as `phase` or `EntryType`.
 fn tag<'a>((name, value): &'a Member<'_>) -> Option<&'a str> {
-    let text = value.text()?;
+    let text = value.as_str()?;
     let name = normalize(name);
     TAG_ENDINGS.iter().any(|ending| name.ends_with(ending)).then_some(text)
 }
@@ -67,11 +68,11 @@ pub(super) fn entry_changes_members(entry: &Json<'_>) -> bool {
         let is_metadata = !value.is_empty() && !matches_name(name, "term") && !matches_name(name, "command");
         is_metadata
             && (mentions_membership(name)
-                || (is_entry_type(name) && value.text().is_some_and(mentions_membership))
+                || (is_entry_type(name) && value.as_str().is_some_and(mentions_membership))
                 || command_changes_members(value))
     };
     match entry.object() {
-        Some(fields) => fields.iter().any(is_marker) || entry.get("command").is_some_and(command_changes_members),
+        Some(fields) => fields.iter().any(is_marker) || entry.member("command").is_some_and(command_changes_members),
         None => command_changes_members(entry),
     }
 }
@@ -84,8 +85,8 @@ fn is_entry_type(name: &str) -> bool {
 /// Returns whether a command changes the members, as `"AddServer 4"`, `{"op": "add_node"}` and `{"voters": [1, 2]}` do.
 pub(super) fn command_changes_members(command: &Json<'_>) -> bool {
     match command {
-        Json::Text(text) => is_membership_command(text),
-        Json::Object(fields) => fields.iter().any(|field| field_changes_members(field, fields.len() == 1)),
+        Json::Str(text) => is_membership_command(text),
+        Json::Object(fields) => fields.as_vec().iter().any(|field| field_changes_members(field, fields.len() == 1)),
         _ => false,
     }
 }
@@ -93,9 +94,9 @@ pub(super) fn command_changes_members(command: &Json<'_>) -> bool {
 /// Judges one field of a command. Among several fields, only a tag names the operation, and other texts are its data.
 fn field_changes_members(field: &Member<'_>, is_only_field: bool) -> bool {
     let (name, value) = field;
-    let lists_members = value.list().is_some() && mentions_membership(name) && is_node_id(value);
+    let lists_members = value.as_array().is_some() && mentions_membership(name) && is_node_id(value);
     let may_be_command = is_only_field
-        || value.text().is_some_and(is_own_membership_command)
+        || value.as_str().is_some_and(is_own_membership_command)
         || tag(field).is_some()
         || value.object().is_some();
     !value.is_empty()
@@ -104,7 +105,7 @@ fn field_changes_members(field: &Member<'_>, is_only_field: bool) -> bool {
 
 /// Returns whether a value can identify nodes, as `3`, `"n3"` and lists of those do.
 fn is_node_id(value: &Json<'_>) -> bool {
-    match (value.list(), value.text()) {
+    match (value.as_array(), value.as_str()) {
         (Some(items), _) => items.iter().all(is_node_id),
         (_, Some(text)) => is_node_name(text),
         _ => true,

@@ -14,6 +14,7 @@ use super::json::{Json, Member, UNBOUNDED, abbreviate, normalize};
 use super::markers::entry_changes_members;
 use super::names::{Field, Names, UnknownName, has_raft_keyword, is_generic};
 use super::synonyms::{self, Synonyms};
+use crate::json::JsonExt;
 use classification::{classify, confirm_class, suggested_class};
 use consensus_simulation::properties::local_rules::raft::EntryId;
 use smallvec::SmallVec;
@@ -124,7 +125,7 @@ impl Message {
             has_unread_entries: false,
             has_invalid_fields: !has_term && fields.unknown().any(|name| PAYLOAD_KEYS.contains(&name)),
             is_unidentified: class == Class::Other && class_by_name != Some(Class::Other),
-            may_have_entries: entries.is_some() || members.iter().any(|(_, value)| value.list().is_some()),
+            may_have_entries: entries.is_some() || members.iter().any(|(_, value)| value.as_array().is_some()),
             changes_members: false,
             term: fields.number(Field::Term).unwrap_or(0),
             index,
@@ -171,7 +172,7 @@ impl Message {
 
     /// Reads the entries, or their number. Returns the unknown names in an entry that has no term.
     fn read_entries(&mut self, entries: &Json<'_>, names: &Names, synonyms: &mut Synonyms) -> Vec<String> {
-        let Some(list) = entries.list() else {
+        let Some(list) = entries.as_array() else {
             self.entries = if entries.is_empty() { Some(0) } else { entries.integer().and_then(|n| n.try_into().ok()) };
             return Vec::new();
         };
@@ -193,7 +194,7 @@ impl Message {
 
         for (nth, entry) in (1..).zip(list) {
             let fields = Fields::new(entry.object().unwrap_or_default(), names);
-            let term = fields.number(Field::Term).or_else(|| entry.get(term_name.as_ref()?)?.integer());
+            let term = fields.number(Field::Term).or_else(|| entry.member(term_name.as_ref()?)?.integer());
             let Some(term) = term else { return fields.unknown().map(str::to_owned).collect() };
             let stated_index = fields.number(Field::Index).filter(|index| *index > 0);
             if stated_index.zip(self.index).is_some_and(|(stated, previous)| stated != previous + i64::from(nth)) {
@@ -326,7 +327,7 @@ fn has_request_field(fields: &Fields<'_>) -> bool {
 
 /// Returns the number of log entries that are sent together with a snapshot.
 fn attached_entry_count(members: &[Member<'_>]) -> i64 {
-    let lists = members.iter().filter_map(|(_, value)| value.list());
+    let lists = members.iter().filter_map(|(_, value)| value.as_array());
     lists.filter(|list| list.iter().all(|item| item.object().is_some())).map(|list| list.len() as i64).sum()
 }
 

@@ -13,6 +13,8 @@ use super::markers::command_changes_members;
 use super::names::{Names, has_raft_keyword, is_generic, without_package};
 use super::unread::{self, UnreadEvent};
 use super::{Detail, Kind};
+use crate::json::JsonExt;
+use crate::json::display;
 use std::borrow::Cow;
 
 /// The keys that hold metadata, and not fields of the message.
@@ -132,15 +134,15 @@ struct LoggedObject<'a, 'names> {
 impl<'a> LoggedObject<'a, '_> {
     /// Returns the member with exactly this name.
     fn get(&self, name: &str) -> Option<&'a Json<'a>> {
-        self.members.iter().find(|(key, _)| key == name).map(|(_, value)| value)
+        self.members.iter().find(|(key, _)| *key == name).map(|(_, value)| value)
     }
 
     fn list(&self, name: &str) -> &'a [Json<'a>] {
-        self.get(name).and_then(Json::list).unwrap_or_default()
+        self.get(name).and_then(Json::as_array).unwrap_or_default()
     }
 
     fn state_field(&self, name: &str) -> Option<i64> {
-        self.get("state")?.get(name)?.integer()
+        self.get("state")?.member(name)?.integer()
     }
 
     /// Returns the nested message, or the whole object if the message is not nested.
@@ -171,11 +173,13 @@ impl<'a> LoggedObject<'a, '_> {
     /// Adds the commits, membership changes and sends that `consensus trace` lists as an event's effects.
     fn add_trace_effects(&self, records: &mut Records<'a>) {
         for fact in self.list("facts") {
-            match fact.get("fact").and_then(Json::text) {
+            match fact.member("fact").and_then(Json::as_str) {
                 Some("members") => records.changes_members = true,
-                Some("appends") => records.changes_members |= fact.get("command").is_some_and(command_changes_members),
+                Some("appends") => {
+                    records.changes_members |= fact.member("command").is_some_and(command_changes_members)
+                }
                 Some("commits") => {
-                    let index = fact.get("position").and_then(Json::integer);
+                    let index = fact.member("position").and_then(Json::integer);
                     records.push(self.local_event(Kind::Commit, Detail::None, index));
                 }
                 _ => {}
@@ -183,7 +187,7 @@ impl<'a> LoggedObject<'a, '_> {
         }
 
         // Skip duplicates, which the network has made and the node has not sent.
-        for message in self.list("sent").iter().filter(|message| message.get("copyof").is_none()) {
+        for message in self.list("sent").iter().filter(|message| message.member("copyof").is_none()) {
             records.push(message.object().and_then(|members| self.message_event(Kind::Send, members)));
         }
     }
@@ -205,11 +209,7 @@ fn direction(text: &str) -> Option<&'static str> {
 
 /// Returns a number that grows with the time of a line, if it has one.
 pub(super) fn time(line: &[Member<'_>]) -> Option<u64> {
-    let time = match find_member(line, &["time", "timeus", "timems", "timens", "ts", "timestamp"])? {
-        Json::Integer(time) => *time as f64,
-        Json::Fraction(time) => *time,
-        _ => return None,
-    };
+    let time = find_member(line, &["time", "timeus", "timems", "timens", "ts", "timestamp"])?.as_f64()?;
     // The bits of positive numbers are ordered as the numbers are. Add 1, because 0 means "no time".
     time.is_sign_positive().then(|| time.to_bits() + 1)
 }
@@ -233,7 +233,7 @@ fn message_record<'a>(
         let is_field = |(key, _): &&Member<'_>| !ENVELOPE.split(' ').any(|name| matches_name(key, name));
         Cow::Owned(members.iter().filter(is_field).cloned().collect())
     };
-    let mut type_name = find_member(message, &["type"]).and_then(Json::text).map(without_package).map(Cow::from);
+    let mut type_name = find_member(message, &["type"]).and_then(Json::as_str).map(without_package).map(Cow::from);
     let inner = find_member(message, &["fields", "body"]).and_then(Json::object);
     let fields = match inner {
         Some(body) if let Some(inner_type) = inner_type(type_name.as_deref(), body, names) => {
@@ -274,7 +274,7 @@ fn unwrap_variant<'a>(mut fields: &'a [Member<'a>], type_name: &mut Option<Cow<'
         && (name.starts_with(char::is_uppercase) || has_raft_keyword(name))
     {
         variants += name;
-        fields = inner;
+        fields = inner.as_vec();
     }
     match type_name {
         _ if variants.is_empty() => {}
@@ -287,7 +287,7 @@ fn unwrap_variant<'a>(mut fields: &'a [Member<'a>], type_name: &mut Option<Cow<'
 /// Returns the `type` among a message's `fields`, if it identifies the message and the `outer` type does not.
 fn inner_type<'a>(outer: Option<&str>, fields: &'a [Member<'a>], names: &Names) -> Option<Cow<'a, str>> {
     let inner = match find_member(fields, &["type"])? {
-        Json::Text(text) => Cow::from(without_package(text)),
+        Json::Str(text) => Cow::from(without_package(text)),
         number => as_name(number)?,
     };
     let Some(outer) = outer else { return Some(inner) };
@@ -299,8 +299,8 @@ fn inner_type<'a>(outer: Option<&str>, fields: &'a [Member<'a>], names: &Names) 
 
 fn as_name<'a>(node: &'a Json<'a>) -> Option<Cow<'a, str>> {
     match node {
-        Json::Text(name) => Some(Cow::Borrowed(name)),
-        Json::Integer(_) | Json::Fraction(_) => Some(node.to_string().into()),
+        Json::Str(name) => Some(Cow::Borrowed(name)),
+        Json::Number(_) => Some(display(node).into()),
         _ => None,
     }
 }

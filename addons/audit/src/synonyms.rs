@@ -4,6 +4,7 @@
 use super::class::Class;
 use super::json::{Json, Member, normalize};
 use super::names::{FIELD_MEANINGS, Field};
+use crate::json::JsonExt;
 use smallvec::SmallVec;
 
 /// Longer names are not analysed.
@@ -98,7 +99,7 @@ pub(super) fn of_field(name: &str, value: &Json<'_>, class: Class) -> Option<Syn
         _ => return None,
     };
     let has_expected_type = match field {
-        Field::Entries => value.is_empty() || value.list().is_some(),
+        Field::Entries => value.is_empty() || value.as_array().is_some(),
         Field::VoteGranted | Field::Success => matches!(value, Json::Bool(_)),
         _ => value.integer().is_some(),
     };

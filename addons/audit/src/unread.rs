@@ -9,6 +9,7 @@ use super::damage::Gap;
 use super::json::{Json, Member, find_member, normalize};
 use super::message::Message;
 use super::names::{KIND_MEANINGS, has_raft_keyword};
+use crate::json::JsonExt;
 use std::collections::BTreeSet;
 
 /// Words that show that a kind of event is about a node's timers or role, which no rule needs.
@@ -28,8 +29,8 @@ pub(super) struct UnreadEvent<'a> {
 
 /// Returns the kind of event that `object` states.
 pub(super) fn stated_kind<'a>(object: &'a [Member<'a>]) -> Option<&'a str> {
-    let is_etcd = object.iter().any(|(key, _)| key == "nid");
-    find_member(object, if is_etcd { &["name"] } else { &["kind", "event"] })?.text().filter(|kind| !kind.is_empty())
+    let is_etcd = object.iter().any(|(key, _)| *key == "nid");
+    find_member(object, if is_etcd { &["name"] } else { &["kind", "event"] })?.as_str().filter(|kind| !kind.is_empty())
 }
 
 /// Returns what an object without a known kind may describe, or `None` if it is other output.
@@ -65,9 +66,9 @@ fn guess_gap<'a>(object: &'a [Member<'a>], kind: Option<&str>) -> Option<Gap> {
     if !has_any(&["node"]) {
         return None;
     }
-    let mut texts = object.iter().filter_map(|(_, value)| value.text());
+    let mut texts = object.iter().filter_map(|(_, value)| value.as_str());
     // A logging library's record has a sentence, which says what its index means.
-    let sentence = find_member(object, &["msg", "message"]).and_then(Json::text);
+    let sentence = find_member(object, &["msg", "message"]).and_then(Json::as_str);
     let has_unexplained_index = has_any(&["index"]) && !sentence.is_some_and(|sentence| sentence.contains(' '));
     let is_event = has_any(&["kind", "event"])
         || has_unexplained_index
@@ -86,7 +87,7 @@ fn is_irrelevant_kind(kind: &str) -> bool {
 pub(super) fn is_message(object: &[Member<'_>]) -> bool {
     let has = |names: &[&str]| find_member(object, names).is_some();
     let has_address = (has(&["from", "src"]) && has(&["to", "dest"])) || has(&["peer"]);
-    let has_raft_type = find_member(object, &["type"]).and_then(Json::text).is_some_and(has_raft_keyword);
+    let has_raft_type = find_member(object, &["type"]).and_then(Json::as_str).is_some_and(has_raft_keyword);
     (has_address && has(&["type", "fields", "body"])) || (has_raft_type && has(&["term", "fields", "body"]))
 }
 

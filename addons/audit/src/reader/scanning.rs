@@ -13,6 +13,7 @@ use crate::markers::mentions_membership;
 use crate::names::UnknownName;
 use crate::record;
 use crate::unread::{self, UnreadEvent};
+use serde_json_borrow::ObjectAsVec;
 
 /// The signs of a damaged event in the text around a line's valid objects.
 #[derive(Default)]
@@ -38,7 +39,7 @@ impl LineDamage {
 }
 
 /// Finds the first valid JSON object in `text`. Returns the text before it, its members, and the text after it.
-fn split_at_object(text: &str) -> Option<(&str, Vec<Member<'_>>, &str)> {
+fn split_at_object(text: &str) -> Option<(&str, ObjectAsVec<'_>, &str)> {
     for (start, _) in text.match_indices('{') {
         let mut values = serde_json::Deserializer::from_str(&text[start..]).into_iter();
         if let Some(Ok(Json::Object(object))) = values.next() {
@@ -59,11 +60,11 @@ impl Reader {
         while let Some((before, object, after)) = split_at_object(rest) {
             line_damage.inspect(before);
             // A truncated event can be followed by a complete one on the same line.
-            if line_damage.is_present() && record::records(&object, "", &self.names).is_some() {
+            if line_damage.is_present() && record::records(object.as_vec(), "", &self.names).is_some() {
                 self.skip_damage(line_damage.gap);
                 line_damage = LineDamage::default();
             }
-            found |= self.read_object(&object, before, time)?;
+            found |= self.read_object(object.as_vec(), before, time)?;
             rest = after;
         }
 
@@ -141,9 +142,9 @@ impl Reader {
 
     fn read_wrapped(&mut self, value: &Json<'_>, time: u64) -> Result<bool, ReadErrorKind> {
         match value {
-            Json::Object(inner) => self.read_object(inner, "", time),
-            Json::Text(text) => self.scan(text, time),
-            Json::List(items) => {
+            Json::Object(inner) => self.read_object(inner.as_vec(), "", time),
+            Json::Str(text) => self.scan(text, time),
+            Json::Array(items) => {
                 items.iter().try_fold(false, |found, item| Ok(self.read_wrapped(item, time)? || found))
             }
             _ => Ok(false),

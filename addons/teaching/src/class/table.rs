@@ -7,9 +7,9 @@ use super::error::TableError;
 use super::meaning::Meaning;
 use super::row::{MAX_SHOWN_CHARS, Row, shorten};
 use super::{bounds, heading, records};
-use consensus_simulation::english::upper;
 use consensus_simulation::input;
 use consensus_simulation::sorting::CompactSort;
+use consensus_views::english::upper;
 
 /// Texts in the first cell that mark a row as a summary, not a student.
 const SUMMARY_LABELS: &[&str] = &[
