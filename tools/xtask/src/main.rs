@@ -10,7 +10,6 @@
 //! * [`packages`]: checks that the crates can be packaged and installed;
 //! * [`guide`]: follows the guide to adding a protocol;
 //! * [`usual_commands`]: checks that plain Cargo, Trunk and wasm-pack commands work in a fresh clone;
-//! * [`mod@serve`]: serves the built page locally;
 //! * [`stages`]: defines and runs the test stages;
 //! * [`totals`]: counts the tests that the stages run.
 #![allow(clippy::disallowed_types, reason = "tasks run on the real clock; the ban is for the engine")]
@@ -23,7 +22,6 @@ mod lints;
 mod packages;
 mod page;
 mod project;
-mod serve;
 mod stages;
 mod tools;
 mod totals;
@@ -32,7 +30,9 @@ mod usual_commands;
 use anyhow::{Context, Result, bail};
 use page::Build;
 use project::{node_script, run};
+use std::net::TcpListener;
 use std::process::ExitCode;
+use std::process::Stdio;
 use tools::Tool;
 
 const HELP: &str = "\
@@ -136,14 +136,20 @@ fn serve(arguments: &[String]) -> Result<()> {
             }
         }
     }
-    // Bind the port first: a port in use should be reported before the build.
-    let listener = serve::bind(port)?;
+    // Report a port that is in use before the build, which takes minutes.
+    drop(
+        TcpListener::bind(("127.0.0.1", port))
+            .with_context(|| format!("port {port} cannot be opened: choose another one with --port"))?,
+    );
     page::build(build)?;
-    serve::announce(&listener)?;
     if watch {
         std::thread::spawn(move || page::rebuild_on_change(build));
     }
-    serve::serve(&listener, &project::dist())
+    let mut server = project::node_script(&project::root().join("tools/bundler/serve.mjs"));
+    // The server ends when this pipe closes, so it cannot outlive this process.
+    let mut server = server.arg(project::dist()).arg(port.to_string()).stdin(Stdio::piped()).spawn()?;
+    let _pipe = server.stdin.take();
+    bail!("the server ended with {}", server.wait()?)
 }
 
 fn build(arguments: &[String]) -> Result<()> {
