@@ -11,8 +11,8 @@ mod query;
 #[cfg(test)]
 mod tests;
 
-pub use layout::{Dialog, Layout, Pane};
-pub use query::Context;
+pub(crate) use layout::{Dialog, Layout, Pane};
+pub(crate) use query::Context;
 
 use consensus_simulation::scenario::link;
 use query::{Query, escape};
@@ -20,7 +20,7 @@ use std::mem::discriminant;
 
 /// A parsed URL.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Route {
+pub(crate) struct Route {
     pub destination: Destination,
     /// The link of a run or of a practice set, including its leading `#`.
     pub run: Option<String>,
@@ -29,7 +29,7 @@ pub struct Route {
 
 /// The content that a URL opens. Steps and slides count from 0 here, and from 1 in the URL.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Destination {
+pub(crate) enum Destination {
     /// The run of the link, or else the playground as the visitor has left it.
     #[default]
     Run,
@@ -57,7 +57,7 @@ pub enum Destination {
 
 /// A screen without a run.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Page {
+pub(crate) enum Page {
     Lessons,
     Practice,
     /// A quiz of mixed practice questions.
@@ -99,7 +99,7 @@ pub enum Page {
 
 /// The protocol and topic IDs by which a list is filtered. An empty ID matches everything.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Filter {
+pub(crate) struct Filter {
     pub protocol: String,
     pub topic: String,
 }
@@ -119,7 +119,7 @@ impl From<Page> for Route {
 impl Route {
     /// Parses the query and fragment of a URL, and returns the unused query parameters as the context. Accepts URLs
     /// that a mail program or a learning platform has escaped, with `%23` for `#` or `&amp;` for `&`.
-    pub fn parse(address: &str) -> (Route, Context) {
+    pub(crate) fn parse(address: &str) -> (Route, Context) {
         let (query, fragment) = split_query_and_fragment(address);
         let mut query = Query::parse(&query);
         let destination = Destination::take(&mut query);
@@ -132,7 +132,7 @@ impl Route {
 
     /// Parses the link in `text` and the layout parameters after it. An invalid link stays in `run`, so that decoding
     /// it later reports the error.
-    pub fn of_link(text: &str) -> Route {
+    pub(crate) fn of_link(text: &str) -> Route {
         let fragment = link::best(text).map_or_else(|| text.to_owned(), |found| found.fragment());
         let mut layout = Layout::default();
         let mut run_parts = Vec::new();
@@ -147,14 +147,14 @@ impl Route {
     }
 
     /// Formats the query and fragment of the URL.
-    pub fn print(&self, context: &Context) -> String {
+    pub(crate) fn print(&self, context: &Context) -> String {
         let query: Vec<String> = context.parts().iter().cloned().chain(self.destination.parts()).collect();
         let separator = if query.is_empty() { "" } else { "?" };
         format!("{separator}{}{}", query.join("&"), self.fragment())
     }
 
     /// Formats the fragment, including `#`. Returns an empty string if there is no position, run or layout.
-    pub fn fragment(&self) -> String {
+    pub(crate) fn fragment(&self) -> String {
         if let Destination::Page(page) = &self.destination
             && let Some(link) = page.position_link()
         {
@@ -167,7 +167,7 @@ impl Route {
 
     /// Returns whether `next` should replace this route in the browser's history instead of adding an entry. The back
     /// button then leaves a list, practice session or deck without revisiting each filter, question or slide.
-    pub fn shares_history_entry(&self, next: &Route) -> bool {
+    pub(crate) fn shares_history_entry(&self, next: &Route) -> bool {
         use Destination::{Deck, Page, Practice, Run, Workbench};
         match (&self.destination, &next.destination) {
             // Opening a link or another pane adds an entry; returning to the current playground does not.
@@ -255,7 +255,7 @@ impl Destination {
 
     /// Returns the lesson and the index that a `ReleasedStep` has today, if its lesson has `step_count` steps. Returns
     /// `None` for other destinations, and for a lecturer's copy of the lesson that has the original steps.
-    pub fn renumbered_step(&self, step_count: usize) -> Option<(&'static str, usize)> {
+    pub(crate) fn renumbered_step(&self, step_count: usize) -> Option<(&'static str, usize)> {
         let Destination::ReleasedStep(id, step) = self else { return None };
         let lesson = RENUMBERED_LESSONS.iter().find(|lesson| lesson.id == id && lesson.current_steps == step_count)?;
         Some(match lesson.moved_step {
@@ -266,7 +266,7 @@ impl Destination {
     }
 
     /// Returns the destination's query parameters, each as `name=value`.
-    pub fn parts(&self) -> Vec<String> {
+    pub(crate) fn parts(&self) -> Vec<String> {
         let parameter = |name: &str, value: &str| format!("{name}={}", escape(value));
         match self {
             Destination::Run | Destination::Page(Page::Position { text: Some(_), .. }) => Vec::new(),
@@ -300,7 +300,7 @@ impl Destination {
 
 impl Page {
     /// The default map. It includes a crash, because some of its rows look the same without one.
-    pub const MAP: Page = Page::Map { crash: true };
+    pub(crate) const MAP: Page = Page::Map { crash: true };
 
     /// Removes the `page` parameter and the pages' settings from `query`, and returns the page that they describe.
     fn take(query: &mut Query) -> Option<Page> {
@@ -345,7 +345,7 @@ impl Page {
     }
 
     /// Returns the value of the `page` parameter for this page.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         let mut all = Page::all(&mut Query::parse("")).into_iter();
         let (name, _) = all.find(|(_, page)| discriminant(page) == discriminant(self)).expect("each page has a name");
         name

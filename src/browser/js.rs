@@ -4,6 +4,8 @@
 //! invalid call throws an `Error` with a one-sentence message. Arguments are validated here, because JavaScript's
 //! implicit conversions would accept almost anything.
 
+#![allow(unreachable_pub, reason = "wasm-bindgen exports only public functions")]
+
 mod audit;
 mod collection;
 mod command;

@@ -8,7 +8,7 @@ use super::{Context, Page, Route};
 
 impl Route {
     /// Works like [`Route::parse`], except that a URL without a destination opens the list of lessons.
-    pub fn parse_in_course(address: &str) -> Route {
+    pub(crate) fn parse_in_course(address: &str) -> Route {
         let (route, _) = Route::parse(address);
         let query = address.split('#').next().unwrap_or_default();
         let has_page_parameter = Query::parse(query).take("page").is_some();
@@ -16,7 +16,7 @@ impl Route {
     }
 
     /// Formats the route as a URL. This is the inverse of [`Route::parse_in_course`].
-    pub fn print_in_course(&self, context: &Context) -> String {
+    pub(crate) fn print_in_course(&self, context: &Context) -> String {
         let base = Route::default().print(context);
         if *self == Page::Lessons.into() {
             return base;

@@ -9,7 +9,7 @@ use consensus_protocols::protocol::NodeId;
 
 /// How a run is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Layout {
+pub(crate) struct Layout {
     /// The node whose knowledge is shown; `None` shows everything.
     pub perspective: Option<NodeId>,
     pub pane: Pane,
@@ -31,7 +31,7 @@ pub struct Layout {
 
 /// The content of the page's main area while a run is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub enum Pane {
+pub(crate) enum Pane {
     /// The picture of the nodes and their logs.
     #[default]
     Stage,
@@ -49,14 +49,14 @@ pub enum Pane {
 
 impl Pane {
     /// Returns whether the pane compares several runs instead of showing the visitor's run.
-    pub fn compares(self) -> bool {
+    pub(crate) fn compares(self) -> bool {
         matches!(self, Pane::Compare(_) | Pane::Costs | Pane::Delays)
     }
 }
 
 /// A dialog that a URL can open.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Dialog {
+pub(crate) enum Dialog {
     Check,
     Settings,
     Networks,
@@ -84,7 +84,7 @@ const COMPARISON_KINDS: [Kind; 3] = [Kind::Protocols, Kind::Networks, Kind::Rule
 
 impl Layout {
     /// Replaces the side panel, or closes it for `None`.
-    pub fn set_details(&mut self, details: Option<Details>) {
+    pub(crate) fn set_details(&mut self, details: Option<Details>) {
         self.details = details;
         self.network = false;
     }

@@ -9,15 +9,15 @@ const ASK: &str = "ask";
 
 impl Page {
     /// The position editor, with whatever the visitor last entered.
-    pub const POSITION: Page = Page::Position { text: None, asks: false };
+    pub(crate) const POSITION: Page = Page::Position { text: None, asks: false };
 
     /// Returns the screen that edits the position with this text.
-    pub fn position(text: String) -> Page {
+    pub(crate) fn position(text: String) -> Page {
         Page::Position { text: Some(text), asks: false }
     }
 
     /// Returns the editor page for the position in `link`, or `None` if the link has no position.
-    pub fn of_position_link(link: &str) -> Option<Page> {
+    pub(crate) fn of_position_link(link: &str) -> Option<Page> {
         // Return early for other URLs, so that the home page does not call into a WebAssembly chunk that is loaded
         // later.
         let fragment = &link[link.find("#position")?..];

@@ -7,7 +7,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'/');
 
 /// Percent-encodes a parameter value.
-pub fn escape(value: &str) -> String {
+pub(super) fn escape(value: &str) -> String {
     utf8_percent_encode(value, ESCAPED).to_string()
 }
 
@@ -22,27 +22,27 @@ fn value_if_named<'a>(parameter: &'a str, name: &str) -> Option<&'a str> {
 }
 
 /// The parameters that have not been read yet.
-pub struct Query(Vec<String>);
+pub(super) struct Query(Vec<String>);
 
 impl Query {
     /// Splits a query string at `&` or its HTML-escaped form `&amp;`.
-    pub fn parse(query: &str) -> Query {
+    pub(super) fn parse(query: &str) -> Query {
         let query = query.trim_start_matches('?').replace("&amp;", "&");
         Query(query.split('&').filter(|parameter| !parameter.is_empty()).map(str::to_owned).collect())
     }
 
     /// Removes a parameter, and returns its value.
-    pub fn take(&mut self, name: &str) -> Option<String> {
+    pub(super) fn take(&mut self, name: &str) -> Option<String> {
         self.take_escaped(name).map(|value| unescape(&value))
     }
 
     /// Works like [`Query::take`], but also decodes `+` as a space, which is how HTML forms encode it.
-    pub fn take_text(&mut self, name: &str) -> Option<String> {
+    pub(super) fn take_text(&mut self, name: &str) -> Option<String> {
         self.take_escaped(name).map(|value| unescape(&value.replace('+', " ")))
     }
 
     /// Removes a parameter that counts from 1, and returns it as an index that counts from 0.
-    pub fn take_index(&mut self, name: &str) -> Option<usize> {
+    pub(super) fn take_index(&mut self, name: &str) -> Option<usize> {
         let number: u16 = self.take(name)?.parse().ok()?;
         Some(usize::from(number).saturating_sub(1))
     }
@@ -54,30 +54,30 @@ impl Query {
         first
     }
 
-    pub fn into_context(self) -> Context {
+    pub(super) fn into_context(self) -> Context {
         Context(self.0)
     }
 }
 
 /// The query parameters that are preserved during navigation, such as `view`, `lessons` and `student`.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Context(Vec<String>);
+pub(crate) struct Context(Vec<String>);
 
 impl Context {
     /// Returns the value of a parameter.
-    pub fn get(&self, name: &str) -> Option<String> {
+    pub(crate) fn get(&self, name: &str) -> Option<String> {
         self.0.iter().find_map(|parameter| value_if_named(parameter, name)).map(unescape)
     }
 
     /// Returns a copy with only the parameters for which `predicate(name, value)` is true.
-    pub fn filtered(&self, predicate: impl Fn(&str, &str) -> bool) -> Context {
+    pub(crate) fn filtered(&self, predicate: impl Fn(&str, &str) -> bool) -> Context {
         let is_kept =
             |parameter: &&String| parameter.split_once('=').is_some_and(|(name, value)| predicate(name, value));
         Context(self.0.iter().filter(is_kept).cloned().collect())
     }
 
     /// Returns the parameters, each as `name=value`.
-    pub fn parts(&self) -> &[String] {
+    pub(crate) fn parts(&self) -> &[String] {
         &self.0
     }
 }

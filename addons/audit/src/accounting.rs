@@ -66,7 +66,7 @@ impl Reason {
     }
 
     /// Returns whether such a line may hold an event that the rules need.
-    pub fn is_unread(self) -> bool {
+    pub(crate) fn is_unread(self) -> bool {
         self.remedy().is_some()
     }
 }
@@ -106,7 +106,7 @@ pub(super) struct Accounting {
 
 impl Accounting {
     /// Counts `lines` lines that begin at `location` as unused.
-    pub fn skip(&mut self, reason: Reason, location: Location, lines: usize, text: &str) {
+    pub(crate) fn skip(&mut self, reason: Reason, location: Location, lines: usize, text: &str) {
         let new_group = || Group { lines: 0, first: location, example: excerpt(text) };
         let group = self.unused.entry(reason).or_insert_with(new_group);
         group.lines += lines;
@@ -123,17 +123,17 @@ impl Accounting {
     }
 
     /// Records that the current file has another event, so that an earlier damaged line is not its ending.
-    pub fn continue_file(&mut self) {
+    pub(crate) fn continue_file(&mut self) {
         self.last_gap = self.last_gap.max(self.damaged_ending.take());
     }
 
-    pub fn end_file(&mut self, lines: usize) {
+    pub(crate) fn end_file(&mut self, lines: usize) {
         self.total += lines;
         self.damaged_ending = None;
     }
 
     /// Returns the last unread line, apart from a damaged last event of a file, as a killed process leaves it.
-    pub fn last_gap(&self) -> Option<Location> {
+    pub(crate) fn last_gap(&self) -> Option<Location> {
         self.last_gap
     }
 
@@ -141,11 +141,11 @@ impl Accounting {
         self.total - self.unused.values().map(|group| group.lines).sum::<usize>()
     }
 
-    pub fn has(&self, reason: Reason) -> bool {
+    pub(crate) fn has(&self, reason: Reason) -> bool {
         self.unused.contains_key(&reason)
     }
 
-    pub fn unread(&self) -> Option<UnreadLines> {
+    pub(crate) fn unread(&self) -> Option<UnreadLines> {
         let groups = self.unused.iter().filter(|(reason, _)| reason.is_unread()).map(|(_, group)| group);
         Some(UnreadLines {
             first: groups.clone().map(|group| group.first).min()?,
@@ -154,19 +154,19 @@ impl Accounting {
     }
 
     /// Returns one notice about the used lines, and one for each reason.
-    pub fn notices(&self, files: &[String]) -> Vec<String> {
+    pub(crate) fn notices(&self, files: &[String]) -> Vec<String> {
         let summary = format!("Used {} of {}.", self.used(), pluralize(self.total, "line", "lines"));
         let groups = self.unused.iter().map(|(reason, group)| group.summarize(*reason, files).to_string());
         std::iter::once(summary).chain(groups).collect()
     }
 
     /// Returns the unread lines of the first reason that has any.
-    pub fn first_unread(&self, files: &[String]) -> Option<UnusedLines> {
+    pub(crate) fn first_unread(&self, files: &[String]) -> Option<UnusedLines> {
         let (reason, group) = self.unused.iter().find(|(reason, _)| reason.is_unread())?;
         Some(group.summarize(*reason, files))
     }
 
-    pub fn to_json(&self, files: &[String]) -> Value {
+    pub(crate) fn to_json(&self, files: &[String]) -> Value {
         let groups = self.unused.iter().map(|(reason, Group { lines, first, example, .. })| {
             json!({
                 "reason": reason.id_and_label().0,

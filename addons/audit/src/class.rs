@@ -21,30 +21,30 @@ pub(super) enum Class {
 }
 
 impl Class {
-    pub fn is_from_leader(self) -> bool {
+    pub(crate) fn is_from_leader(self) -> bool {
         matches!(self, Class::Append | Class::Snapshot | Class::Heartbeat)
     }
 
-    pub fn is_request(self) -> bool {
+    pub(crate) fn is_request(self) -> bool {
         self.is_from_leader() || matches!(self, Class::PreVote | Class::Vote)
     }
 
     /// Returns whether this is a request whose sender must have entered its term. That excludes pre-votes.
-    pub fn is_vote_or_leader_request(self) -> bool {
+    pub(crate) fn is_vote_or_leader_request(self) -> bool {
         self.is_from_leader() || self == Class::Vote
     }
 
-    pub fn is_raft(self) -> bool {
+    pub(crate) fn is_raft(self) -> bool {
         !matches!(self, Class::Unknown | Class::Other)
     }
 
-    pub fn is_election(self) -> bool {
+    pub(crate) fn is_election(self) -> bool {
         matches!(self, Class::PreVote | Class::PreVoteReply | Class::Vote | Class::VoteReply)
     }
 
     /// Returns whether a reply of this class can answer `request`. Some programs use one reply type for several kinds
     /// of request.
-    pub fn answers(self, request: Class) -> bool {
+    pub(crate) fn answers(self, request: Class) -> bool {
         match self {
             Class::PreVoteReply => request == Class::PreVote,
             Class::VoteReply => request.is_election(),

@@ -80,12 +80,12 @@ struct Losses {
 
 impl Damage {
     /// Returns whether `line` directly follows a line in which a message may be lost.
-    pub fn precedes(&self, line: u32) -> bool {
+    pub(crate) fn precedes(&self, line: u32) -> bool {
         self.latest_line + 1 == line && self.total.events > self.reported.events
     }
 
     /// Records an unread event in `line`.
-    pub fn add(&mut self, line: u32, gap: Gap) {
+    pub(crate) fn add(&mut self, line: u32, gap: Gap) {
         self.latest_line = line;
         self.total.events += usize::from(matches!(gap, Gap::Message | Gap::Any));
         self.total.restarts += usize::from(matches!(gap, Gap::Local | Gap::Any));
@@ -93,7 +93,7 @@ impl Damage {
 
     /// Returns what may be lost since the previous event of `cluster`: whether a restart, and how many sends and
     /// receipts. The clusters of one process interleave their output, so each loss is reported to all of them.
-    pub fn take(&mut self, cluster: Option<u32>) -> (bool, u8) {
+    pub(crate) fn take(&mut self, cluster: Option<u32>) -> (bool, u8) {
         let mut reported = std::mem::replace(&mut self.reported, self.total);
         if let Some(cluster) = cluster {
             reported = self.reported_to.insert(cluster, self.total).unwrap_or(reported);

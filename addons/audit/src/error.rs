@@ -9,7 +9,6 @@ const EXAMPLE_LINE: &str = r#"{"kind":"send","from":0,"to":1,"type":"RequestVote
 /// A file of a log could not be read.
 #[derive(Debug, Error)]
 #[error("{file}: {cause}")]
-#[non_exhaustive]
 pub struct ReadError {
     /// The name under which the file was given to the reader.
     pub file: String,
@@ -18,7 +17,6 @@ pub struct ReadError {
 
 /// Why a file could not be read. The limits apply to all files of a log together.
 #[derive(Debug, Error)]
-#[non_exhaustive]
 pub enum ReadErrorKind {
     /// The source of the bytes failed.
     #[error(transparent)]
@@ -42,7 +40,6 @@ pub enum ReadErrorKind {
 
 /// No message was found in any file. `file` is the name of the log's file, if it has exactly one.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum NoMessagesError {
     /// Some lines look like events, but have no `kind`.
     #[error(

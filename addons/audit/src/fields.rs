@@ -28,7 +28,7 @@ pub(super) struct Fields<'a> {
 }
 
 impl<'a> Fields<'a> {
-    pub fn new(members: &'a [Member<'a>], names: &Names) -> Fields<'a> {
+    pub(crate) fn new(members: &'a [Member<'a>], names: &Names) -> Fields<'a> {
         let mut fields = Fields { known: [None; FIELD_COUNT], unknown: Vec::new() };
         for (key, value) in members {
             if names.field(key).is_none()
@@ -57,7 +57,7 @@ impl<'a> Fields<'a> {
 
     /// Fills in each missing field for which exactly one unknown name is a synonym, such as `CandidateTerm` for `term`.
     /// Returns the synonyms that were used.
-    pub fn add_synonyms(&mut self, class: Class, names: &Names) -> Vec<Synonym> {
+    pub(crate) fn add_synonyms(&mut self, class: Class, names: &Names) -> Vec<Synonym> {
         let has_answer = self.answer().is_some() || self.get(Field::Reject).is_some();
         let is_missing = |field| match field {
             Field::VoteGranted | Field::Success => !has_answer,
@@ -80,12 +80,12 @@ impl<'a> Fields<'a> {
         added
     }
 
-    pub fn unknown(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn unknown(&self) -> impl Iterator<Item = &str> {
         self.unknown.iter().map(|(name, _)| &**name)
     }
 
     /// Returns whether a field has an unknown name, or a value that does not fit its meaning.
-    pub fn has_unread(&self) -> bool {
+    pub(crate) fn has_unread(&self) -> bool {
         let non_empty = |field| self.get(field).filter(|value| !value.is_empty());
         let mut flags = [Field::VoteGranted, Field::Success, Field::Reject].into_iter().filter_map(non_empty);
         !self.unknown.is_empty()
@@ -93,16 +93,16 @@ impl<'a> Fields<'a> {
             || non_empty(Field::MatchIndex).is_some_and(|value| value.integer().is_none())
     }
 
-    pub fn get(&self, field: Field) -> Option<&'a Json<'a>> {
+    pub(crate) fn get(&self, field: Field) -> Option<&'a Json<'a>> {
         self.known[field as usize].map(|(_, value)| value)
     }
 
-    pub fn number(&self, field: Field) -> Option<i64> {
+    pub(crate) fn number(&self, field: Field) -> Option<i64> {
         self.get(field)?.integer()
     }
 
     /// Returns whether a reply grants the vote or accepts the entries, or `None` if no field says so.
-    pub fn answer(&self) -> Option<bool> {
+    pub(crate) fn answer(&self) -> Option<bool> {
         let means_no_error = |error: &Json<'_>| match error {
             Json::Str(text) => ["", "ok", "none", "nil", "success"].contains(&&*normalize(text)),
             _ => error.is_empty() || flag(error) == Some(false),

@@ -43,8 +43,8 @@ mod unread;
 
 pub use accounting::UnusedLines;
 pub use error::{NoMessagesError, ReadError, ReadErrorKind};
-pub use names::{FIELD_MEANINGS, Names, TYPE_MEANINGS, UnknownMeaningError, UnknownName};
-pub use reader::{MAX_BYTES, MAX_EVENTS, MAX_NODES, Reader};
+pub use names::{Names, UnknownMeaningError, UnknownName};
+pub use reader::{MAX_BYTES, MAX_NODES, Reader};
 pub use report::{Fact, Report, Suspicion};
 
 use accounting::Accounting;

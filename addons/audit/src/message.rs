@@ -71,7 +71,7 @@ pub(super) struct Message {
 impl Message {
     /// Interprets a message. If a required part is missing, adds the names that were not understood to `unknown`. Adds
     /// the names whose meaning was inferred to `synonyms`.
-    pub fn new(
+    pub(crate) fn new(
         (from, to): (u16, u16),
         type_name: &str,
         members: &[Member<'_>],
@@ -215,7 +215,7 @@ impl Message {
     }
 
     /// Returns whether the message lacks a field from Figure 2 of the Raft paper.
-    pub fn lacks_fields(&self) -> bool {
+    pub(crate) fn lacks_fields(&self) -> bool {
         match self.class {
             Class::Vote => self.entry_id().is_none(),
             Class::Append => self.entry_id().is_none() || self.entries.is_none() || self.commit.is_none(),
@@ -226,12 +226,12 @@ impl Message {
     }
 
     /// Returns whether a term, or a field of a request, may be in a field that was not understood.
-    pub fn has_unread_field(&self) -> bool {
+    pub(crate) fn has_unread_field(&self) -> bool {
         self.class.is_raft() && (self.has_unread_term || (self.may_misname_field && self.lacks_fields()))
     }
 
     /// Returns whether its type indicates Raft, although its term was not read.
-    pub fn seems_raft(&self) -> bool {
+    pub(crate) fn seems_raft(&self) -> bool {
         if !self.is_unidentified {
             return false;
         }
@@ -242,11 +242,11 @@ impl Message {
             || (self.has_invalid_fields && has_raft_keyword(&name))
     }
 
-    pub fn type_name(&self) -> &str {
+    pub(crate) fn type_name(&self) -> &str {
         self.summary.split(SEPARATOR).next().unwrap_or_default()
     }
 
-    pub fn fields(&self) -> String {
+    pub(crate) fn fields(&self) -> String {
         let mut parts = self.summary.split(SEPARATOR).skip(1);
         let mut pairs = Vec::new();
         while let (Some(name), Some(value)) = (parts.next(), parts.next()) {
@@ -256,13 +256,13 @@ impl Message {
     }
 
     /// Returns the last index that a leader's message covers, or [`UNBOUNDED`] if that is unknown.
-    pub fn end_index(&self) -> i64 {
+    pub(crate) fn end_index(&self) -> i64 {
         let entries = if self.class == Class::Append { self.entries } else { Some(0) };
         self.index.zip(entries).map_or(UNBOUNDED, |(index, entries)| index + i64::from(entries))
     }
 
     /// Returns the term of the leader's entry at `index`, if the message shows it.
-    pub fn term_at(&self, index: i64) -> Option<i64> {
+    pub(crate) fn term_at(&self, index: i64) -> Option<i64> {
         match index - self.index? {
             ..0 => None,
             0 => self.log_term,
@@ -271,12 +271,12 @@ impl Message {
     }
 
     /// Returns a candidate's last entry, or the entry before a leader's entries.
-    pub fn entry_id(&self) -> Option<EntryId> {
+    pub(crate) fn entry_id(&self) -> Option<EntryId> {
         Some(EntryId { term: self.log_term?, index: self.index? })
     }
 
     /// Returns a lower bound of the last entry that an AppendEntries covers.
-    pub fn last_entry(&self) -> Option<EntryId> {
+    pub(crate) fn last_entry(&self) -> Option<EntryId> {
         if self.class != Class::Append {
             return None;
         }
@@ -286,7 +286,7 @@ impl Message {
     }
 
     /// Returns whether a node that accepts this message may get `entry` from it.
-    pub fn may_contain(&self, entry: EntryId) -> bool {
+    pub(crate) fn may_contain(&self, entry: EntryId) -> bool {
         if entry.index > self.end_index() {
             return false;
         }

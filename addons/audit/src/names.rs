@@ -54,7 +54,7 @@ const FIELDS: [(Field, &[&str]); 18] = [
 pub(super) const FIELD_COUNT: usize = FIELDS.len();
 
 /// The meanings that the name of a field can be given, in the order of `Field`.
-pub const FIELD_MEANINGS: &[&str] = &[
+pub(crate) const FIELD_MEANINGS: &[&str] = &[
     "term",
     "lastLogIndex",
     "lastLogTerm",
@@ -71,7 +71,7 @@ pub const FIELD_MEANINGS: &[&str] = &[
 ];
 
 /// The meanings that the name of a message's type can be given. `other` is for messages that are not part of Raft.
-pub const TYPE_MEANINGS: &[&str] = &[
+pub(crate) const TYPE_MEANINGS: &[&str] = &[
     "RequestVote",
     "RequestVoteReply",
     "PreVote",
@@ -100,7 +100,6 @@ pub struct Names {
 
 /// A name that the audit has not understood, in a line that lacks something that the rules need.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct UnknownName {
     pub name: String,
     /// The type of the first message that has this field, or `None` if the name is that of a type or a kind.
@@ -137,7 +136,6 @@ impl UnknownName {
     types = TYPE_MEANINGS.join(", "),
     kinds = KIND_MEANINGS.join(", ")
 )]
-#[non_exhaustive]
 pub struct UnknownMeaningError {
     pub name: String,
     pub meaning: String,

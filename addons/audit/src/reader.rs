@@ -21,7 +21,7 @@ use std::io::{BufRead, BufReader, Read};
 /// The maximum size in bytes of all files together, once they are unpacked.
 pub const MAX_BYTES: u64 = 1 << 30;
 /// The maximum number of events in all files together.
-pub const MAX_EVENTS: usize = 5_000_000;
+pub(crate) const MAX_EVENTS: usize = 5_000_000;
 /// The maximum number of nodes, including clients.
 pub const MAX_NODES: usize = 1000;
 /// How many bytes at the start of a file are inspected to detect compression and the text encoding.

@@ -5,7 +5,6 @@ use serde_json::{Value, json};
 
 /// The proven result of an audit, together with unproven observations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Report {
     /// What the log proves.
     pub audit: Audit,
@@ -18,7 +17,6 @@ pub struct Report {
 
 /// An event that breaks a rule if an assumption about the log holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Suspicion {
     /// The violation that follows from the assumption.
     pub finding: Finding,
@@ -30,7 +28,6 @@ pub struct Suspicion {
 
 /// An observation about a log, and the index of an event that shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Fact {
     pub sentence: String,
     pub event: Option<usize>,

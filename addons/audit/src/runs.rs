@@ -83,20 +83,20 @@ pub(super) struct Runs {
 }
 
 impl Runs {
-    pub fn begin_file(&mut self) {
+    pub(crate) fn begin_file(&mut self) {
         self.lone_start = None;
         self.current = CurrentRun { number: self.first_run_of_file, ..CurrentRun::default() };
     }
 
     /// Ends a file whose last event belongs to the run `last`.
-    pub fn end_file(&mut self, last: u32) {
+    pub(crate) fn end_file(&mut self, last: u32) {
         let earlier = self.latest_file.replace((self.first_run_of_file, last));
         let differs = earlier.is_some_and(|(first, other)| first == self.first_run_of_file && other != last);
         self.are_uneven |= differs && self.clusters.is_empty();
     }
 
     /// Looks for the start or the result of a test in a line that `go test` or the MIT lab's tester may have printed.
-    pub fn read_output(&mut self, text: &str) {
+    pub(crate) fn read_output(&mut self, text: &str) {
         let text = text.trim_start();
         let begins = |starts: &[&str]| starts.iter().any(|start| text.starts_with(start));
         if begins(&["=== RUN"]) {
@@ -121,7 +121,7 @@ impl Runs {
     }
 
     /// Begins a run at a heading that is printed before its nodes start.
-    pub fn begin_run(&mut self) {
+    pub(crate) fn begin_run(&mut self) {
         self.advance();
         self.current.has_heading = true;
     }
@@ -136,7 +136,7 @@ impl Runs {
 
     /// Returns the run of a line that names its cluster. `new_life` is the node incarnation that starts at this line,
     /// if any.
-    pub fn of_cluster(&mut self, cluster: u64, new_life: Option<u64>) -> u32 {
+    pub(crate) fn of_cluster(&mut self, cluster: u64, new_life: Option<u64>) -> u32 {
         // If an incarnation starts twice, a new process is reusing the IDs.
         if let Some(life) = new_life.map(|life| hash_bytes(life, &cluster.to_le_bytes()))
             && !self.lives.insert(life)
@@ -154,7 +154,7 @@ impl Runs {
     }
 
     /// Assigns a line that does not name its cluster to a run, which may be a new one, and returns that run.
-    pub fn of_node(&mut self, node: u16, file: u32, is_start: bool, is_message: bool) -> u32 {
+    pub(crate) fn of_node(&mut self, node: u16, file: u32, is_start: bool, is_message: bool) -> u32 {
         let CurrentRun { number, has_starts, has_heading, .. } = self.current;
         let has_unmarked_beginning = !has_starts && !has_heading;
         if is_start {
@@ -202,7 +202,7 @@ impl Runs {
 
     /// Counts the newest of `lines`. If the cluster has kept running after a [`LoneStart`], turns that start into a
     /// restart, and merges the current run into the previous one.
-    pub fn resolve_lone_start(&mut self, lines: &mut [Line]) {
+    pub(crate) fn resolve_lone_start(&mut self, lines: &mut [Line]) {
         let Some((start, line)) = self.lone_start.as_mut().zip(lines.last()) else { return };
         start.lines += 1;
         if line.kind == Kind::Receive {

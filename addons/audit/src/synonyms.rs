@@ -148,7 +148,7 @@ fn words(name: &str) -> Option<SmallVec<[Word; 8]>> {
 pub(super) struct Synonyms(Vec<Synonym>);
 
 impl Synonyms {
-    pub fn add(&mut self, new: Synonym) {
+    pub(crate) fn add(&mut self, new: Synonym) {
         let is_new_ambiguity = new.is_ambiguous && !self.ambiguous_fields().any(|field| field == new.field);
         if is_new_ambiguity || (self.0.len() < MAX_SYNONYMS && !self.0.contains(&new)) {
             self.0.push(new);
@@ -156,19 +156,19 @@ impl Synonyms {
     }
 
     /// Marks every synonym of `field` as ambiguous.
-    pub fn mark_ambiguous(&mut self, field: Field) {
+    pub(crate) fn mark_ambiguous(&mut self, field: Field) {
         for synonym in self.0.iter_mut().filter(|synonym| synonym.field == field) {
             synonym.is_ambiguous = true;
         }
     }
 
     /// Returns the fields that were read from an ambiguous name.
-    pub fn ambiguous_fields(&self) -> impl Iterator<Item = Field> {
+    pub(crate) fn ambiguous_fields(&self) -> impl Iterator<Item = Field> {
         self.0.iter().filter(|synonym| synonym.is_ambiguous).map(|synonym| synonym.field)
     }
 
     /// Returns sentences that say how the names were read.
-    pub fn notices(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn notices(&self) -> impl Iterator<Item = String> {
         let certain = self.notice("Read these names by their words", false);
         let ambiguous = self.notice("Guessed what these names mean", true);
         certain.into_iter().chain(ambiguous)

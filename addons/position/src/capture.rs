@@ -10,7 +10,6 @@ use std::collections::BTreeSet;
 
 /// The reason why the state of a run cannot be captured as a position.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum CaptureError {
     /// The run's protocol has no positions.
     #[error("Only the state of Raft or of single-decree Paxos can be edited.")]

@@ -41,7 +41,6 @@ pub enum Edit {
 
 /// Why an edit is rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum EditError {
     /// The edit would leave a gap at the end of a log.
     #[error("A log cannot end in a hole. Add the entry after it first.")]

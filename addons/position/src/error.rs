@@ -7,7 +7,6 @@ use consensus_simulation::scenario::ScenarioError;
 
 /// The reason why a history cannot be played in the simulation.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum ScriptError {
     /// The generated scenario is invalid.
     #[error(transparent)]

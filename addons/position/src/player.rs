@@ -18,7 +18,7 @@ const US_PER_MS: u64 = 1000;
 
 /// A simulation and its script so far. Clones are cheap. It must not be used after an error.
 #[derive(Clone)]
-pub struct Player {
+pub(crate) struct Player {
     world: World,
     /// The time of the next step, µs, if it does not follow at once.
     next_at_us: Option<u64>,
@@ -28,7 +28,7 @@ pub struct Player {
 
 /// Selects messages in flight. A field that is `None` matches every message.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct MessageFilter {
+pub(crate) struct MessageFilter {
     pub from: Option<usize>,
     pub to: Option<usize>,
     /// The name of a kind, such as "RequestVote".
@@ -37,25 +37,25 @@ pub struct MessageFilter {
 
 impl MessageFilter {
     /// Selects the messages of one kind.
-    pub fn of(kind: &'static str) -> MessageFilter {
+    pub(crate) fn of(kind: &'static str) -> MessageFilter {
         MessageFilter { kind: Some(kind), ..MessageFilter::default() }
     }
 
     /// Selects the messages from one node to another.
-    pub fn between(from: usize, to: usize) -> MessageFilter {
+    pub(crate) fn between(from: usize, to: usize) -> MessageFilter {
         MessageFilter { from: Some(from), to: Some(to), kind: None }
     }
 }
 
 /// Converts a node's index in the input to its id in the simulation.
-pub fn node_id(row: usize) -> NodeId {
+pub(crate) fn node_id(row: usize) -> NodeId {
     NodeId(row as u8)
 }
 
 impl Player {
     /// Starts all nodes of a protocol, without tracing or property checks. `settings` has the format of a scenario
     /// file's `settings` field.
-    pub fn new(protocol: &str, nodes: usize, settings: serde_json::Value) -> Result<Player, ScriptError> {
+    pub(crate) fn new(protocol: &str, nodes: usize, settings: serde_json::Value) -> Result<Player, ScriptError> {
         let file = json!({
             "version": 1, "protocol": protocol, "nodes": nodes, "settings": settings,
             "network": { "model": "asynchronous", "scheduler": "manual" }, "stop": { "quiescent": true },
@@ -67,12 +67,12 @@ impl Player {
     }
 
     /// Returns the state after the last step.
-    pub fn world(&self) -> &World {
+    pub(crate) fn world(&self) -> &World {
         &self.world
     }
 
     /// Returns the number of the selected messages.
-    pub fn in_flight(&self, messages: MessageFilter) -> usize {
+    pub(crate) fn in_flight(&self, messages: MessageFilter) -> usize {
         let kinds = self.world.scenario().protocol.message_kinds();
         let matches = |flight: &InFlight| {
             messages.from.is_none_or(|from| flight.from == node_id(from))
@@ -83,21 +83,21 @@ impl Player {
     }
 
     /// Fires the timer with this name.
-    pub fn fire(&mut self, node: usize, timer: &str) -> Result<(), ScriptError> {
+    pub(crate) fn fire(&mut self, node: usize, timer: &str) -> Result<(), ScriptError> {
         let index = self.world.scenario().protocol.timers().iter().position(|name| *name == timer);
         let timer = index.ok_or_else(|| ScriptError::UnknownTimer { timer: timer.to_owned() })? as u8;
         self.play_single(Verb::Fire { node: node_id(node), timer })
     }
 
     /// Sends a client request to a node, without retries.
-    pub fn propose(&mut self, node: usize, value: &str) -> Result<(), ScriptError> {
+    pub(crate) fn propose(&mut self, node: usize, value: &str) -> Result<(), ScriptError> {
         self.play_single(Verb::ProposeOnce { node: node_id(node), value: value.to_owned() })?;
         self.clients_deadline_us = self.world.now() + CLIENT_TIMEOUT_US;
         Ok(())
     }
 
     /// Crashes a node, if it is up.
-    pub fn crash(&mut self, node: usize) -> Result<(), ScriptError> {
+    pub(crate) fn crash(&mut self, node: usize) -> Result<(), ScriptError> {
         if !self.world.up().contains(node_id(node)) {
             return Ok(());
         }
@@ -105,7 +105,7 @@ impl Player {
     }
 
     /// Restarts a node from its disk, if it is down.
-    pub fn restart(&mut self, node: usize) -> Result<(), ScriptError> {
+    pub(crate) fn restart(&mut self, node: usize) -> Result<(), ScriptError> {
         if self.world.up().contains(node_id(node)) {
             return Ok(());
         }
@@ -113,12 +113,12 @@ impl Player {
     }
 
     /// Partitions the nodes. Those that no group names form another group.
-    pub fn partition(&mut self, groups: Vec<NodeSet>) -> Result<(), ScriptError> {
+    pub(crate) fn partition(&mut self, groups: Vec<NodeSet>) -> Result<(), ScriptError> {
         self.play_single(Verb::Partition { groups })
     }
 
     /// Ends the partition, if there is one.
-    pub fn heal(&mut self) -> Result<(), ScriptError> {
+    pub(crate) fn heal(&mut self) -> Result<(), ScriptError> {
         let all = NodeSet::all(self.world.scenario().nodes.into());
         if self.world.network().neighbors(node_id(0), all) == all {
             return Ok(());
@@ -128,7 +128,7 @@ impl Player {
 
     /// Partitions or heals the network so that `node` reaches exactly the running nodes in `group`, which includes
     /// itself.
-    pub fn connect(&mut self, node: usize, group: NodeSet) -> Result<(), ScriptError> {
+    pub(crate) fn connect(&mut self, node: usize, group: NodeSet) -> Result<(), ScriptError> {
         if group == self.neighbors(node) {
             Ok(())
         } else if group == self.world.up() {
@@ -139,22 +139,22 @@ impl Player {
     }
 
     /// Returns the running nodes that `node` reaches, itself included.
-    pub fn neighbors(&self, node: usize) -> NodeSet {
+    pub(crate) fn neighbors(&self, node: usize) -> NodeSet {
         self.world.network().neighbors(node_id(node), self.world.up())
     }
 
     /// Delivers messages until none is in flight.
-    pub fn settle(&mut self) -> Result<(), ScriptError> {
+    pub(crate) fn settle(&mut self) -> Result<(), ScriptError> {
         self.play(Verb::Settle, self.in_flight(MessageFilter::default()))
     }
 
     /// Delivers up to `count` of the selected messages, oldest first.
-    pub fn deliver(&mut self, messages: MessageFilter, count: Count) -> Result<(), ScriptError> {
+    pub(crate) fn deliver(&mut self, messages: MessageFilter, count: Count) -> Result<(), ScriptError> {
         self.play(Verb::Deliver { pattern: self.pattern(messages), count }, self.count_selected(messages, count))
     }
 
     /// Delivers all selected messages, and crashes a node before its messages to itself arrive.
-    pub fn deliver_and_crash(&mut self, messages: MessageFilter, node: usize) -> Result<(), ScriptError> {
+    pub(crate) fn deliver_and_crash(&mut self, messages: MessageFilter, node: usize) -> Result<(), ScriptError> {
         let at_us = self.next_at_us.take();
         let verb = Verb::Deliver { pattern: self.pattern(messages), count: Count::All };
         self.world.append_step(Step { at_us, verb, optional: false });
@@ -164,7 +164,7 @@ impl Player {
     }
 
     /// Delivers one of the selected messages, which overtakes the oldest `skip` of them.
-    pub fn deliver_one(&mut self, messages: MessageFilter, skip: usize) -> Result<(), ScriptError> {
+    pub(crate) fn deliver_one(&mut self, messages: MessageFilter, skip: usize) -> Result<(), ScriptError> {
         if self.in_flight(messages) <= skip {
             return Ok(());
         }
@@ -173,13 +173,13 @@ impl Player {
     }
 
     /// Drops up to `count` of the selected messages, oldest first.
-    pub fn drop(&mut self, messages: MessageFilter, count: Count) -> Result<(), ScriptError> {
+    pub(crate) fn drop(&mut self, messages: MessageFilter, count: Count) -> Result<(), ScriptError> {
         self.play(Verb::Drop { pattern: self.pattern(messages), count }, self.count_selected(messages, count))
     }
 
     /// Drops all messages, waits for outstanding client requests to time out, and heals the network, so that the user
     /// can continue from a quiet cluster.
-    pub fn quiesce(&mut self) -> Result<(), ScriptError> {
+    pub(crate) fn quiesce(&mut self) -> Result<(), ScriptError> {
         self.drop(MessageFilter::default(), Count::All)?;
         if self.world.clients().outstanding() == 0 || self.world.now() > self.clients_deadline_us {
             return self.heal();
@@ -189,7 +189,7 @@ impl Player {
     }
 
     /// Returns a time at which the scenario can open to show the present state, µs. The next step comes after it.
-    pub fn mark(&mut self) -> u64 {
+    pub(crate) fn mark(&mut self) -> u64 {
         // Scenario files store this time in whole milliseconds.
         let opens_at_us = self.world.now().next_multiple_of(US_PER_MS);
         self.next_at_us = Some(opens_at_us + US_PER_MS);
@@ -198,7 +198,7 @@ impl Player {
 
     /// Serialises the scenario, with `watch` as its introduction. It opens at a time from [`Player::mark`], or at its
     /// end.
-    pub fn scenario(&self, title: &str, watch: &str, opens_at_us: Option<u64>) -> String {
+    pub(crate) fn scenario(&self, title: &str, watch: &str, opens_at_us: Option<u64>) -> String {
         let scenario = Scenario {
             title: title.chars().take(bounds::TITLE_CHARS).collect(),
             watch: watch.chars().take(bounds::WATCH_CHARS).collect(),
@@ -259,7 +259,7 @@ fn is_busy(world: &World) -> bool {
 }
 
 /// Returns a sentence that maps the user's node names to the simulation's ids, or `None` if they are the same.
-pub fn describe_renaming(names: &[&str]) -> Option<String> {
+pub(crate) fn describe_renaming(names: &[&str]) -> Option<String> {
     let differs = |(row, name): (usize, &&str)| *name != node_id(row).to_string();
     let pairs = names.iter().enumerate().map(|(row, name)| format!("row {name} is {}", node_id(row)));
     names.iter().enumerate().any(differs).then(|| format!("In this run, {}.", english::and(pairs)))

@@ -9,7 +9,6 @@ use thiserror::Error;
 
 /// Why there is no link to a run that reaches a position.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum WitnessError {
     /// The position cannot be parsed.
     #[error("the position has a mistake in line {}, column {}: {}", .cause.line, .cause.column, .cause.message)]
@@ -45,7 +44,7 @@ pub fn opened_at(recording: Recording, at_us: u64) -> Result<Recording, Settings
 }
 
 /// Returns a link that opens `run` at the moment when it reaches the position.
-pub fn link_of(run: &Run) -> Result<String, WitnessError> {
+pub(crate) fn link_of(run: &Run) -> Result<String, WitnessError> {
     let recording = Recording::new(Scenario::try_from_json(&run.scenario)?);
     match recording.scenario.opens_at_us {
         Some(at_us) => Ok(link::try_encode(&opened_at(recording, at_us)?)?),

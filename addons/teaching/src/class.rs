@@ -40,11 +40,14 @@ mod wrapped_links;
 pub use column::Role;
 pub use consensus_engine::learning::CLAIM;
 pub use error::TableError;
-pub use export::{MARK_COLUMNS, csv, escape_formulas, to_csv};
+pub use export::to_csv;
+pub(crate) use export::{csv, escape_formulas};
 pub use flag::Flag;
 pub use id_column::Fits;
-pub use marks::{Mark, Score, Status, likely_challenges, mark, mark_link, mark_row, named_challenge};
-pub use row::{Row, id_within};
+pub use marks::{Mark, Score, Status, likely_challenges, mark};
+pub(crate) use marks::{mark_link, mark_row, named_challenge};
+pub use row::Row;
+pub(crate) use row::id_within;
 pub use table::Table;
 
 use consensus_engine::learning::challenge::Challenge;

@@ -9,7 +9,6 @@ use thiserror::Error;
 
 /// Why no code can be extracted from a submission.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum SubmissionError {
     /// The file is too large, or is not text.
     #[error(transparent)]
@@ -58,7 +57,6 @@ fn embedded_code(text: &str) -> Result<String, SubmissionError> {
 
 /// What a student has handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Submission {
     /// The name of the student.
     pub name: String,

@@ -18,7 +18,6 @@ const MAX_LISTED_ENTRIES: usize = 6;
 
 /// What a node's handler did in one event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Activity {
     /// The node whose handler ran.
     pub node: NodeId,
@@ -51,7 +50,7 @@ pub fn activity(world: &World) -> Option<Activity> {
 }
 
 /// Describes the reads that were answered in the last event of `world`, as phrases without a subject.
-pub fn answers_to_reads(world: &World) -> Vec<String> {
+pub(crate) fn answers_to_reads(world: &World) -> Vec<String> {
     let answer = |operation: &ClientOperation| {
         let (_, event, Reply::Read(value)) = operation.answered? else { return None };
         let value = value.map_or("nothing".to_owned(), |value| world.values().show(value));

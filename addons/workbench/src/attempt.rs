@@ -14,15 +14,15 @@ use consensus_simulation::scenario::Recording;
 use consensus_simulation::simulation::{EndReason, World};
 
 /// The property name that a verdict reports for an unmet goal or `expect` step.
-pub const GOAL: &str = "Goal";
+pub(crate) const GOAL: &str = "Goal";
 /// The property name that a verdict reports if the program makes a step of the script impossible.
-pub const SCRIPT: &str = "Script";
+pub(crate) const SCRIPT: &str = "Script";
 /// The property name that a verdict reports if the program exceeds the limit on events or computation.
-pub const EFFORT: &str = "Effort";
+pub(crate) const EFFORT: &str = "Effort";
 
 /// The category of a failure, which determines how its run can be shrunk.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum FailureKind {
+pub(crate) enum FailureKind {
     /// The last step violates safety or a rule of the exercise, or its handler fails. Timing is irrelevant.
     Safety,
     /// A liveness property is not satisfied by its deadline.
@@ -32,14 +32,14 @@ pub enum FailureKind {
 }
 
 /// Returns whether a run has violated safety or a rule of the exercise, or a handler has failed.
-pub fn is_unsafe(world: &World) -> bool {
+pub(crate) fn is_unsafe(world: &World) -> bool {
     world.monitor().violated().is_some()
         || world.failure().is_some()
         || Nodes::of(world).is_some_and(|nodes| nodes.rule_violation.is_some())
 }
 
 /// The property or rule that an unsafe run has violated.
-pub struct Violation {
+pub(crate) struct Violation {
     pub property: &'static str,
     pub sentence: String,
     /// The source line at which a handler failed.
@@ -47,7 +47,7 @@ pub struct Violation {
 }
 
 /// Returns the reason why a run is unsafe, or `None` if it is safe.
-pub fn violation(world: &World) -> Option<Violation> {
+pub(crate) fn violation(world: &World) -> Option<Violation> {
     // A Raft rule pinpoints the bug, so it takes precedence over a property that the same event violates.
     let rule_violation = Nodes::of(world).and_then(|nodes| nodes.rule_violation.as_deref());
     let breaks_raft_rule = rule_violation.is_some_and(|broken| matches!(broken.rule, AnyRule::Engine(Rule::Raft(_))));
@@ -71,7 +71,7 @@ pub fn violation(world: &World) -> Option<Violation> {
 
 /// A failure, with the run that reproduces it.
 #[derive(Clone)]
-pub struct Finding {
+pub(crate) struct Finding {
     pub kind: FailureKind,
     /// The name of the property or rule, or one of [`NO_FAILURE`], [`GOAL`], [`SCRIPT`] and [`EFFORT`].
     pub property: &'static str,
@@ -84,7 +84,7 @@ pub struct Finding {
 }
 
 /// A run that is played event by event.
-pub struct Attempt {
+pub(crate) struct Attempt {
     pub world: World,
     recording: Recording,
     /// The run fails if it needs this many events.
@@ -95,21 +95,25 @@ pub struct Attempt {
 
 impl Attempt {
     /// Begins a run, which pauses before the step `pause_at` of its script.
-    pub fn new(mut recording: Recording, max_events: u64, pause_at: Option<usize>) -> Result<Attempt, SettingsError> {
+    pub(crate) fn new(
+        mut recording: Recording,
+        max_events: u64,
+        pause_at: Option<usize>,
+    ) -> Result<Attempt, SettingsError> {
         let stop = &mut recording.scenario.stop;
         stop.events = Some(stop.max_events().min(max_events));
         Ok(Attempt { world: Session::initial_world(recording.clone())?, recording, max_events, pause_at })
     }
 
     /// Executes a whole run, and returns its failure, if any.
-    pub fn finish(recording: Recording, max_events: u64) -> Option<Finding> {
+    pub(crate) fn finish(recording: Recording, max_events: u64) -> Option<Finding> {
         let mut attempt = Attempt::new(recording, max_events, None).ok()?;
         while attempt.step() {}
         attempt.finding()
     }
 
     /// Executes one event. Returns `false` if the run is over.
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         if is_unsafe(&self.world) {
             return false;
         }
@@ -125,7 +129,7 @@ impl Attempt {
     }
 
     /// Checks a finished run, and returns its failure, if any.
-    pub fn finding(&self) -> Option<Finding> {
+    pub(crate) fn finding(&self) -> Option<Finding> {
         let world = &self.world;
         if let Some(Violation { property, sentence, line }) = violation(world) {
             return Some(Finding { kind: FailureKind::Safety, line, ..self.new_finding(property, sentence) });
@@ -152,12 +156,12 @@ impl Attempt {
     }
 
     /// Returns the name of a property whose check gave up without a result, if any.
-    pub fn inconclusive(&self) -> Option<&'static str> {
+    pub(crate) fn inconclusive(&self) -> Option<&'static str> {
         Some(self.world.required_properties().into_iter().find(|property| property.is_inconclusive())?.name)
     }
 
     /// Creates a finding of kind [`FailureKind::Other`] at the current event.
-    pub fn new_finding(&self, property: &'static str, sentence: String) -> Finding {
+    pub(crate) fn new_finding(&self, property: &'static str, sentence: String) -> Finding {
         let events = self.world.events();
         // The cursor is the event at which a replay opens. A run that has simply reached its end needs none.
         let needs_cursor = self.world.ended().is_none() || self.world.failure().is_some();

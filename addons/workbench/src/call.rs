@@ -25,7 +25,7 @@ const ENTRY_OVERHEAD_BYTES: usize = 256;
 const MIN_FUEL: u64 = 1_000;
 
 /// A program's source text and declarations.
-pub struct Code {
+pub(crate) struct Code {
     /// Identifies the program within this thread.
     pub id: u32,
     pub source: Source,
@@ -36,7 +36,7 @@ pub struct Code {
 
 /// The arguments of a handler.
 #[derive(Clone, Copy, Hash)]
-pub enum Input<'a> {
+pub(crate) enum Input<'a> {
     Start(&'a Disk),
     Message(&'a State, NodeId, &'a Arc<Message>),
     Timer(&'a State, u8),
@@ -46,7 +46,7 @@ pub enum Input<'a> {
 
 impl<'a> Input<'a> {
     /// Returns the name of the handler.
-    pub fn handler(self) -> &'static str {
+    pub(crate) fn handler(self) -> &'static str {
         match self {
             Input::Start(_) => "start",
             Input::Message(..) => "onMessage",
@@ -68,7 +68,7 @@ impl<'a> Input<'a> {
 
 /// A call of one handler.
 #[derive(Clone, Copy, Hash)]
-pub struct Call<'a> {
+pub(crate) struct Call<'a> {
     pub nodes: usize,
     pub me: NodeId,
     pub input: Input<'a>,
@@ -83,7 +83,7 @@ enum SourceLines {
 
 /// The validated answer to a call.
 #[derive(Debug)]
-pub struct Reply {
+pub(crate) struct Reply {
     /// The handler that ran. A read goes to `onRequest` if the program has no `onRead`.
     pub handler: &'static str,
     pub outcome: Outcome,
@@ -106,7 +106,7 @@ thread_local! {
 }
 
 /// Runs `body`, and also returns the fingerprint and the fuel of each call that it made.
-pub fn recorded<T>(body: impl FnOnce() -> T) -> (T, Vec<(u64, u64)>) {
+pub(crate) fn recorded<T>(body: impl FnOnce() -> T) -> (T, Vec<(u64, u64)>) {
     RECORDED.set(Some(Vec::new()));
     let result = body();
     (result, RECORDED.take().unwrap_or_default())
@@ -114,14 +114,14 @@ pub fn recorded<T>(body: impl FnOnce() -> T) -> (T, Vec<(u64, u64)>) {
 
 /// Returns the fuel of all calls on this thread. A call from the cache counts too, so that no verdict
 /// depends on the cache.
-pub fn total_fuel() -> u64 {
+pub(crate) fn total_fuel() -> u64 {
     TOTAL_FUEL.get()
 }
 
 impl Call<'_> {
     /// Returns the reply, from the cache if possible. `choices` are the results of the handler's
     /// `ctx.choose` calls so far.
-    pub fn reply(self, code: &Code, choices: &[u32]) -> Arc<Reply> {
+    pub(crate) fn reply(self, code: &Code, choices: &[u32]) -> Arc<Reply> {
         let key = fingerprint::of(&(code.id, self, choices));
         let cached = CACHE.with_borrow(|cache| Some(cache.replies[cache.index.get(key)? as usize].clone()));
         let reply = cached.unwrap_or_else(|| {

@@ -19,7 +19,7 @@ const FAILED: u32 = 0;
 
 /// A program with its interning tables. The only state-space reduction that it supports is to omit the messages that
 /// the program marks as `learning`, which merely announce a decision.
-pub struct Handlers {
+pub(crate) struct Handlers {
     code: &'static Code,
     nodes: usize,
     states: Table<Arc<State>>,
@@ -29,7 +29,7 @@ pub struct Handlers {
 
 impl Handlers {
     /// Creates the tables for a cluster of size `nodes`. The first interned state is [`FAILED`].
-    pub fn new(code: &'static Code, nodes: usize) -> Handlers {
+    pub(crate) fn new(code: &'static Code, nodes: usize) -> Handlers {
         let mut states = Table::default();
         let mut failed = State::empty();
         failed.json.fingerprint = u64::MAX;

@@ -29,7 +29,7 @@ use std::sync::Arc;
 
 /// The last handler that ran.
 #[derive(Clone)]
-pub struct LastCall {
+pub(crate) struct LastCall {
     pub node: NodeId,
     pub reply: Arc<Reply>,
     /// The node's state before the call. For a restart, this is the state before the crash.
@@ -42,7 +42,7 @@ pub struct LastCall {
 }
 
 /// A broken local rule.
-pub struct RuleViolation {
+pub(crate) struct RuleViolation {
     pub rule: AnyRule,
     /// The explanation, with commands still in their encoded form.
     why: String,
@@ -50,7 +50,7 @@ pub struct RuleViolation {
 
 /// The memory and the disk of one node.
 #[derive(Clone, Default)]
-pub struct Member {
+pub(crate) struct Member {
     /// `None` while the node is down.
     pub state: Option<Arc<State>>,
     /// The state just before the most recent crash.
@@ -66,24 +66,24 @@ pub struct Member {
 
 impl Member {
     /// Returns the current state or, if the node is down, the state before its crash.
-    pub fn last_state(&self) -> Option<&Arc<State>> {
+    pub(crate) fn last_state(&self) -> Option<&Arc<State>> {
         self.state.as_ref().or(self.state_before_crash.as_ref())
     }
 
     /// Returns whether a disk write is pending.
-    pub fn is_writing(&self) -> bool {
+    fn is_writing(&self) -> bool {
         !self.writes.is_empty()
     }
 
     /// Returns the disk after all pending writes.
-    pub fn written_disk(&self) -> &Arc<Disk> {
+    pub(crate) fn written_disk(&self) -> &Arc<Disk> {
         self.writes.back().unwrap_or(&self.disk)
     }
 }
 
 /// The nodes, and their messages in flight.
 #[derive(Clone)]
-pub struct Nodes {
+pub(crate) struct Nodes {
     code: &'static Code,
     pub members: Vec<Member>,
     messages: Slab<(Sent, Stamp)>,
@@ -103,7 +103,7 @@ pub struct Nodes {
 
 impl Nodes {
     /// Creates `nodes` nodes, none of them started.
-    pub fn new(code: &'static Code, nodes: usize) -> Nodes {
+    pub(crate) fn new(code: &'static Code, nodes: usize) -> Nodes {
         let description = &code.description;
         let observer =
             if description.rules.is_empty() { None } else { Some((description.observer(), RunObserver::new(nodes))) };
@@ -122,7 +122,7 @@ impl Nodes {
     }
 
     /// Returns the nodes of a run, unless its protocol is a built-in one.
-    pub fn of(world: &World) -> Option<&Nodes> {
+    pub(crate) fn of(world: &World) -> Option<&Nodes> {
         world.cluster().any().downcast_ref()
     }
 
@@ -133,17 +133,17 @@ impl Nodes {
     }
 
     /// Returns what the program calls an epoch, such as "term" or "ballot".
-    pub fn epoch_word(&self) -> &'static str {
+    pub(crate) fn epoch_word(&self) -> &'static str {
         self.code.description.info.epoch_word()
     }
 
     /// Returns the message in `slot`.
-    pub fn message(&self, slot: u32) -> &Message {
+    pub(crate) fn message(&self, slot: u32) -> &Message {
         &self.sent(slot).message
     }
 
     /// Returns the message in `slot`, with the limits for the handler that receives it.
-    pub fn sent(&self, slot: u32) -> &Sent {
+    pub(crate) fn sent(&self, slot: u32) -> &Sent {
         let (sent, _) = &self.messages[slot as usize];
         sent
     }

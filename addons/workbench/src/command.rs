@@ -9,10 +9,10 @@ const PREFIX: &str = "cmd:";
 const NOOP: &str = "noop";
 
 /// A function that returns the display text of a value.
-pub type ShowValue<'a> = &'a dyn Fn(Value) -> String;
+pub(crate) type ShowValue<'a> = &'a dyn Fn(Value) -> String;
 
 /// Encodes a command for the program.
-pub fn encode(command: Command) -> String {
+pub(crate) fn encode(command: Command) -> String {
     if command.is_noop() {
         return NOOP.to_owned();
     }
@@ -23,7 +23,7 @@ pub fn encode(command: Command) -> String {
 ///
 /// Rejects a client id or serial number that no run can have, because the engine keeps tables by client. Any other
 /// invented command is accepted here, and caught by the property checks.
-pub fn decode(text: &str) -> Option<Command> {
+pub(crate) fn decode(text: &str) -> Option<Command> {
     if text == NOOP {
         return Some(Command::NOOP);
     }
@@ -49,12 +49,12 @@ fn parse_prefix(text: &str) -> Option<(Command, &str)> {
 }
 
 /// Returns the encoded commands that appear in `text`, in order.
-pub fn all_in(text: &str) -> impl Iterator<Item = Command> {
+pub(crate) fn all_in(text: &str) -> impl Iterator<Item = Command> {
     text.split(PREFIX).skip(1).filter_map(|part| Some(parse_prefix(part)?.0))
 }
 
 /// Replaces each encoded command in `text` by the display text of its value.
-pub fn with_values(text: &str, show: ShowValue<'_>) -> String {
+pub(crate) fn with_values(text: &str, show: ShowValue<'_>) -> String {
     let mut parts = text.split(PREFIX);
     let mut result = parts.next().unwrap_or_default().to_owned();
     for part in parts {

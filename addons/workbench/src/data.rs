@@ -12,26 +12,26 @@ use std::hash::{Hash, Hasher};
 
 /// JSON text with its fingerprint.
 #[derive(Debug)]
-pub struct Json {
+pub(crate) struct Json {
     pub text: String,
     pub fingerprint: u64,
 }
 
 impl Json {
     /// Serialises `value`. Fails if the text exceeds `max_bytes`; the error refers to the value as `subject`.
-    pub fn new(value: &Value, subject: &'static str, max_bytes: usize) -> Result<Json, HandlerError> {
+    pub(crate) fn new(value: &Value, subject: &'static str, max_bytes: usize) -> Result<Json, HandlerError> {
         let text = value.to_string();
         check_size(subject, text.len(), max_bytes)?;
         Ok(Json { fingerprint: fingerprint::of(&text), text })
     }
 
     /// Parses the text back into a value.
-    pub fn value(&self) -> Value {
+    pub(crate) fn value(&self) -> Value {
         json::parse(self.text.as_bytes()).unwrap_or_default()
     }
 
     /// Returns the fields of an object, formatted for display. Any other value becomes a single field named "state".
-    pub fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
+    pub(crate) fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
         let display = |value: &Value| command::with_values(&format_unquoted(value), show);
         match self.value() {
             Value::Object(fields) => {
@@ -71,7 +71,7 @@ fn format_unquoted(value: &Value) -> String {
 
 /// The in-memory state of a node.
 #[derive(Debug)]
-pub struct State {
+pub(crate) struct State {
     pub json: Json,
     /// The role, epoch and log that the program's `show` function reports for this state.
     pub view: View,
@@ -82,14 +82,14 @@ pub struct State {
 
 impl State {
     /// Creates a state from its value, the text of that value, and its view.
-    pub fn new(value: &Value, json: Json, view: View) -> State {
+    pub(crate) fn new(value: &Value, json: Json, view: View) -> State {
         let fields = value.as_object().into_iter().flatten();
         let fields = fields.map(|(name, value)| (fingerprint::of(name), fingerprint::of(value))).collect();
         State { fingerprint: fingerprint::of(&(&json, &view)), json, view, fields }
     }
 
     /// Returns the state of a node that has failed to start.
-    pub fn empty() -> State {
+    pub(crate) fn empty() -> State {
         State::new(&Value::Null, Json { text: "{}".to_owned(), fingerprint: 0 }, View::default())
     }
 }
@@ -102,11 +102,11 @@ impl Hash for State {
 
 /// The keys of a disk in ascending order, each with the JSON text of its value.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Disk(Vec<(String, String)>);
+pub(crate) struct Disk(Vec<(String, String)>);
 
 impl Disk {
     /// Returns a copy of the disk with the keys of `write` set. Fails if the result exceeds `max_bytes`.
-    pub fn after(&self, write: &[(String, String)], max_bytes: usize) -> Result<Disk, HandlerError> {
+    pub(crate) fn after(&self, write: &[(String, String)], max_bytes: usize) -> Result<Disk, HandlerError> {
         let mut entries = self.0.clone();
         for (key, value) in write {
             match entries.binary_search_by(|(existing, _)| existing.cmp(key)) {
@@ -119,12 +119,12 @@ impl Disk {
     }
 
     /// Returns the keys and their values, formatted for display.
-    pub fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
+    pub(crate) fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
         Json { text: self.text(), fingerprint: 0 }.fields(show)
     }
 
     /// Returns the disk as a JSON object.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         let fields: Vec<String> =
             self.0.iter().map(|(key, value)| format!("{}:{value}", Value::from(&**key))).collect();
         format!("{{{}}}", fields.join(","))
@@ -133,7 +133,7 @@ impl Disk {
 
 /// A message that a program has sent, with the metadata that the engine needs.
 #[derive(Debug, Hash)]
-pub struct Message {
+pub(crate) struct Message {
     pub json: Json,
     /// The index of its `type` among the message kinds that the program declares.
     pub kind: u8,
@@ -145,7 +145,7 @@ pub struct Message {
 
 impl Message {
     /// Returns the fields other than `type`.
-    pub fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
+    pub(crate) fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
         let mut fields = self.json.fields(show);
         fields.retain(|(name, _)| *name != "type");
         fields

@@ -9,7 +9,7 @@ const BASE_COMMANDS: u64 = 3;
 const EXTRA_MS_PER_COMMAND: u64 = 500;
 
 /// Returns the time after the last fault of a random run within which progress is required.
-pub fn deadline_ms(world: &World) -> u64 {
+pub(crate) fn deadline_ms(world: &World) -> u64 {
     // Retried requests can add log entries, so a log can be longer than the clients' history.
     let members = Nodes::of(world).into_iter().flat_map(|nodes| &nodes.members);
     let longest_log = members.filter_map(|member| Some(member.last_state()?.view.log.len())).max().unwrap_or(0);

@@ -16,7 +16,7 @@ use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 
 /// The values of the field `problem`.
-pub const PROBLEMS: &[(&str, Problem)] =
+pub(crate) const PROBLEMS: &[(&str, Problem)] =
     &[("consensus", Problem::Consensus), ("broadcast", Problem::Broadcast), ("replication", Problem::Replication)];
 
 /// The values of the field `needs`, which says which nodes must be up for progress to be required.
@@ -46,7 +46,7 @@ const DEFAULT_DEADLINE_MS: u64 = 5_000;
 const SHORT_NAME_CHARS: usize = 4;
 
 /// A program's declarations. The strings are leaked, because the engine needs `&'static str`.
-pub struct Description {
+pub(crate) struct Description {
     pub info: ProtocolInfo,
     pub kinds: Vec<MessageKind>,
     /// The purpose of each kind of message.
@@ -60,7 +60,7 @@ pub struct Description {
 
 impl Description {
     /// Reads the description of a program.
-    pub fn read(json: &Value, contract: Option<&Value>) -> Result<Description, FieldError> {
+    pub(crate) fn read(json: &Value, contract: Option<&Value>) -> Result<Description, FieldError> {
         let root = Path::Root("the protocol");
         let declared = Object::raw(json, &root)?;
         let path = Path::Field(&root, "contract");
@@ -117,7 +117,7 @@ impl Description {
     }
 
     /// Creates the observer that checks the engine's rules during one run of this program.
-    pub fn observer(&self) -> Observer {
+    pub(crate) fn observer(&self) -> Observer {
         let mut observer = Observer::default();
         observer.compares_epochs = true;
         observer.knows_holders = true;
@@ -127,7 +127,7 @@ impl Description {
     }
 
     /// Returns the names of the kinds of messages.
-    pub fn messages(&self) -> Vec<&'static str> {
+    pub(crate) fn messages(&self) -> Vec<&'static str> {
         self.kinds.iter().map(|kind| kind.name).collect()
     }
 }
@@ -137,7 +137,7 @@ fn is_name(name: &str) -> bool {
 }
 
 /// Reads an optional array of at most `max` distinct names.
-pub fn read_names<'a>(object: &Object<'a>, field: &str, max: usize) -> Result<Vec<&'a str>, FieldError> {
+pub(crate) fn read_names<'a>(object: &Object<'a>, field: &str, max: usize) -> Result<Vec<&'a str>, FieldError> {
     let expected = format!("an array of at most {max} different names of 1 to {} characters", limits::NAME_CHARS);
     let names = object.optional(field, expected, |json| {
         let mut names = Vec::new();

@@ -11,7 +11,7 @@ use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_simulation::simulation::World;
 
 /// A search in progress.
-pub struct Exploration {
+pub(crate) struct Exploration {
     planned: PlannedSearch,
     /// The simulated run whose final state the search starts from, or `None` for the initial state.
     world: Option<World>,
@@ -20,7 +20,7 @@ pub struct Exploration {
 
 impl Exploration {
     /// Starts a search from `world`, or from the scenario's initial state if `world` is `None`.
-    pub fn new(planned: PlannedSearch, world: Option<World>) -> Result<Exploration, ModelError> {
+    pub(crate) fn new(planned: PlannedSearch, world: Option<World>) -> Result<Exploration, ModelError> {
         let origin = world.as_ref().map_or(Origin::Start(&planned.scenario), Origin::Run);
         let request = &planned.request;
         let search = Search::new(ClusterModel::of(origin, &request.question)?, request.order, request.bounds);
@@ -28,24 +28,24 @@ impl Exploration {
     }
 
     /// Expands one state. Returns `false` if the search has ended.
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         self.search.run(1).ended.is_none()
     }
 
     /// Returns the number of distinct states so far.
-    pub fn states(&self) -> u64 {
+    pub(crate) fn states(&self) -> u64 {
         self.search.progress().unique
     }
 
     /// Returns the result so far, including any counterexample.
-    pub fn answer(&self) -> Answer {
+    pub(crate) fn answer(&self) -> Answer {
         let origin = self.world.as_ref().map_or(Origin::Start(&self.planned.scenario), Origin::Run);
         answer(origin, &self.planned.request.question, &self.search)
     }
 
     /// Returns whether a counterexample is guaranteed to be a shortest one. The learner reduction gives no such
     /// guarantee, because the omitted steps are added afterwards.
-    pub fn finds_shortest(&self) -> bool {
+    pub(crate) fn finds_shortest(&self) -> bool {
         self.world.is_none() && self.planned.request.order == Order::Breadth && !self.uses_learner_reduction()
     }
 
@@ -62,7 +62,7 @@ impl Exploration {
 
     /// Returns a new search without the learner reduction, if `answer` shows that the reduction does not suit the
     /// program: either its counterexample cannot be replayed, or no majority ever reports an acceptance.
-    pub fn retry_without_reduction(&self, answer: &Answer) -> Option<Exploration> {
+    pub(crate) fn retry_without_reduction(&self, answer: &Answer) -> Option<Exploration> {
         if !self.uses_learner_reduction() {
             return None;
         }
@@ -79,7 +79,7 @@ impl Exploration {
     }
 
     /// Returns whether the search has visited all states within its bounds, and was not blocked at its initial state.
-    pub fn is_complete(&self) -> bool {
+    pub(crate) fn is_complete(&self) -> bool {
         self.search.progress().ended == Some(StopReason::Exhausted) && !self.is_blocked_at_start()
     }
 
@@ -90,7 +90,7 @@ impl Exploration {
     }
 
     /// Describes the coverage of a search that found no counterexample.
-    pub fn sentence(&self, answer: &Answer) -> String {
+    pub(crate) fn sentence(&self, answer: &Answer) -> String {
         let scenario = &answer.scenario;
         let progress = answer.progress;
         let title = if scenario.title.is_empty() { String::new() } else { format!(" “{}”", scenario.title) };

@@ -14,7 +14,7 @@ use std::sync::Arc;
 /// Limits what one event can cause without time passing. A message from a node to itself arrives immediately, so its
 /// handler inherits a share of the sending handler's budget.
 #[derive(Clone, Copy, Debug, Hash)]
-pub struct Budget {
+pub(crate) struct Budget {
     /// The remaining number of messages from the node to itself.
     own_messages: u32,
     /// The remaining number of combinations of random choices. The model checker tries each of them.
@@ -23,7 +23,7 @@ pub struct Budget {
 
 impl Budget {
     /// The budget of an event from outside the node.
-    pub const FULL: Budget = Budget { own_messages: limits::OWN_MESSAGES, choices: limits::CHOICES };
+    pub(crate) const FULL: Budget = Budget { own_messages: limits::OWN_MESSAGES, choices: limits::CHOICES };
 
     /// Splits the budget among `count` messages to the node itself. Returns `None` if there are too many.
     fn share(self, count: u32) -> Option<Budget> {
@@ -35,13 +35,13 @@ impl Budget {
 
 /// A message, with the budget for the handler that receives it.
 #[derive(Clone, Debug, Hash)]
-pub struct Sent {
+pub(crate) struct Sent {
     pub message: Arc<Message>,
     pub budget: Budget,
 }
 
 /// A handler's effect, ready to be applied.
-pub enum ResolvedEffect {
+pub(crate) enum ResolvedEffect {
     Send(NodeId, Sent),
     /// A write, with the complete contents of the disk after it.
     Persist(Arc<Disk>),
@@ -49,7 +49,7 @@ pub enum ResolvedEffect {
 }
 
 /// The result of a handler. A handler that fails has no effects.
-pub struct Handled {
+pub(crate) struct Handled {
     pub reply: Arc<Reply>,
     pub result: Result<(Arc<State>, Vec<ResolvedEffect>), ProgramFailure>,
 }
@@ -57,7 +57,7 @@ pub struct Handled {
 /// Runs a handler. `disk` is the node's disk after all pending writes.
 ///
 /// Whenever the handler needs another random number, one is drawn from `chooser` and the call is repeated.
-pub fn run(code: &Code, call: Call<'_>, disk: &Disk, mut budget: Budget, chooser: &mut dyn Chooser) -> Handled {
+pub(crate) fn run(code: &Code, call: Call<'_>, disk: &Disk, mut budget: Budget, chooser: &mut dyn Chooser) -> Handled {
     if let Input::Start(_) = call.input {
         // Allow no choices: the model checker needs a single initial state, in which all nodes have started.
         budget.choices = 1;
@@ -82,7 +82,7 @@ pub fn run(code: &Code, call: Call<'_>, disk: &Disk, mut budget: Budget, chooser
 }
 
 /// Prefixes the message of `failure` with the node and the name of the handler.
-pub fn in_handler(node: NodeId, reply: &Reply, failure: ProgramFailure) -> ProgramFailure {
+pub(crate) fn in_handler(node: NodeId, reply: &Reply, failure: ProgramFailure) -> ProgramFailure {
     located(&format!("{node} fails in {}", reply.handler), failure)
 }
 

@@ -43,13 +43,13 @@ thread_local! {
 }
 
 /// Sets the interpreter of this thread.
-pub fn set(interpreter: Box<dyn Interpreter>) {
+pub(crate) fn set(interpreter: Box<dyn Interpreter>) {
     INSTALLED.set(Some(Installed { interpreter, code: None }));
 }
 
 /// Loads `code` if necessary, and returns the answer to `request`. Without a request, returns the
 /// program's declarations.
-pub fn ask(code: &str, request: Option<&str>) -> Result<Value, ProgramFailure> {
+pub(crate) fn ask(code: &str, request: Option<&str>) -> Result<Value, ProgramFailure> {
     INSTALLED.with_borrow_mut(|installed| {
         let installed = installed.as_mut().ok_or_else(|| failure(NO_INTERPRETER))?;
         let mut answer = Value::Null;
@@ -75,24 +75,24 @@ fn parse(text: &str) -> Result<Value, ProgramFailure> {
 }
 
 /// Returns the failure that an answer reports.
-pub fn error_in(answer: &Value) -> Option<ProgramFailure> {
+pub(crate) fn error_in(answer: &Value) -> Option<ProgramFailure> {
     let error = answer.get("error")?;
     let sentence = truncated(error["sentence"].as_str().unwrap_or("the interpreter has failed"), LINE_CHARS);
     Some(ProgramFailure { sentence, line: line_in(error) })
 }
 
 /// Returns the field `line` of an object.
-pub fn line_in(object: &Value) -> Option<u32> {
+pub(crate) fn line_in(object: &Value) -> Option<u32> {
     u32::try_from(object.get("line")?.as_u64()?).ok()
 }
 
 /// Creates a failure without a source line.
-pub fn failure(cause: impl Display) -> ProgramFailure {
+pub(crate) fn failure(cause: impl Display) -> ProgramFailure {
     ProgramFailure { sentence: cause.to_string(), line: None }
 }
 
 /// Prefixes the message of a failure with its location: "n1 fails in onTimer, line 7: …".
-pub fn located(location: &str, ProgramFailure { sentence, line }: ProgramFailure) -> ProgramFailure {
+pub(crate) fn located(location: &str, ProgramFailure { sentence, line }: ProgramFailure) -> ProgramFailure {
     let line_suffix = line.map(|line| format!(", line {line}")).unwrap_or_default();
     ProgramFailure { sentence: format!("{location}{line_suffix}: {sentence}"), line }
 }

@@ -76,7 +76,8 @@ mod violation;
 mod walks;
 pub mod words;
 
-pub use activity::{Activity, activity, answers_to_reads};
+pub(crate) use activity::answers_to_reads;
+pub use activity::{Activity, activity};
 pub use error::{ExerciseError, LoadError, OpenError, PlanError};
 pub use exercise::Exercise;
 pub use interpreter::Interpreter;

@@ -13,7 +13,7 @@ thread_local! {
 }
 
 /// Interns `name` for display. Truncates a long name, and returns "…" for a new name once the table is full.
-pub fn intern(name: &str) -> &'static str {
+pub(crate) fn intern(name: &str) -> &'static str {
     NAMES.with_borrow_mut(|(index, names)| {
         let key = fingerprint::of(&name);
         if index.get(key).is_none() && names.len() < MAX_NAMES {
@@ -25,7 +25,7 @@ pub fn intern(name: &str) -> &'static str {
 }
 
 /// Returns the first `max_chars` characters of `text`, followed by an ellipsis if there are more.
-pub fn truncated(text: &str, max_chars: usize) -> String {
+pub(crate) fn truncated(text: &str, max_chars: usize) -> String {
     match text.char_indices().nth(max_chars) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),

@@ -26,7 +26,7 @@ const MAX_TESTS: usize = 100;
 
 /// The configuration of one model-checking search.
 #[derive(Clone)]
-pub struct PlannedSearch {
+pub(crate) struct PlannedSearch {
     pub scenario: Scenario,
     /// The number of script steps to simulate before searching; `None` to search from the initial state.
     pub after_steps: Option<usize>,
@@ -35,7 +35,7 @@ pub struct PlannedSearch {
 }
 
 /// All tests for one program, and their limits.
-pub struct Plan {
+pub(crate) struct Plan {
     /// The base scenario, which is also the first run that the student sees.
     pub scenario: Scenario,
     pub runs: Vec<Scenario>,
@@ -51,7 +51,7 @@ pub struct Plan {
 
 impl Plan {
     /// Reads the plan in the file of an exercise.
-    pub fn read(json: &Value, program: Loaded) -> Result<Plan, PlanError> {
+    pub(crate) fn read(json: &Value, program: Loaded) -> Result<Plan, PlanError> {
         let root = Path::Root("the exercise");
         let object = Object::raw(json, &root)?;
         let base = BaseScenario { json: object.required("scenario", "a scenario", Some)?, protocol: program.protocol };
@@ -95,7 +95,7 @@ impl Plan {
 
     /// Returns the default plan for a program without an exercise, by generating the JSON of an exercise
     /// and reading it.
-    pub fn default_for(program: Loaded, nodes: u8) -> Result<Plan, PlanError> {
+    pub(crate) fn default_for(program: Loaded, nodes: u8) -> Result<Plan, PlanError> {
         let protocol = program.protocol;
         let last_node = nodes.saturating_sub(1);
         let second_proposer = if protocol.problem == Problem::Broadcast { 0 } else { last_node };

@@ -21,7 +21,7 @@ const ACTION_OVERHEAD_BYTES: usize = 64;
 
 /// A validated effect of a handler.
 #[derive(Debug)]
-pub enum Action {
+pub(crate) enum Action {
     Send(NodeId, Arc<Message>),
     /// Keys of the disk, each with the JSON text of its new value.
     Persist(Vec<(String, String)>),
@@ -30,7 +30,7 @@ pub enum Action {
 
 /// The result of a call.
 #[derive(Debug)]
-pub enum Outcome {
+pub(crate) enum Outcome {
     /// The handler returned. The actions end with the facts derived from the state change, such as a new commit index.
     Done(Arc<State>, Vec<Action>),
     /// The handler needs another random number below this bound.
@@ -40,7 +40,7 @@ pub enum Outcome {
 
 impl Outcome {
     /// Estimates the memory that the outcome takes in the cache.
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         let Outcome::Done(state, actions) = self else { return limits::LINE_CHARS };
         let bytes = |action: &Action| match action {
             Action::Send(_, message) => message.json.text.len(),
@@ -52,7 +52,7 @@ impl Outcome {
 }
 
 /// The context for validating the result of one call.
-pub struct Reader<'a> {
+pub(crate) struct Reader<'a> {
     pub description: &'a Description,
     pub nodes: usize,
     /// The node's role, epoch and log before the call; `None` if the node is starting.
@@ -61,7 +61,7 @@ pub struct Reader<'a> {
 
 impl Reader<'_> {
     /// Parses the interpreter's answer. An invalid answer becomes [`Outcome::Failed`].
-    pub fn read(&self, answer: &Value) -> Outcome {
+    pub(crate) fn read(&self, answer: &Value) -> Outcome {
         match (error_in(answer), answer.get("choose")) {
             (Some(failure), _) => Outcome::Failed(failure),
             (None, Some(json)) => match unsigned(json, 1, u64::MAX) {

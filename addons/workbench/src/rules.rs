@@ -5,7 +5,7 @@ use consensus_simulation::properties::local_rules::Rule;
 
 /// Any rule that an exercise can enable.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum AnyRule {
+pub(crate) enum AnyRule {
     /// A rule that the engine implements. It is checked in simulated runs and in the model checker's random walks.
     Engine(Rule),
     /// A rule that this crate implements. It is checked in simulated runs only.
@@ -14,13 +14,13 @@ pub enum AnyRule {
 
 impl AnyRule {
     /// Returns every rule, the engine's first.
-    pub fn all() -> impl Iterator<Item = AnyRule> {
+    pub(crate) fn all() -> impl Iterator<Item = AnyRule> {
         let general = [Rule::CommitsAreDurable, Rule::CommittedEntriesStay, Rule::DecisionsAreChosen];
         general.into_iter().chain(Rule::RAFT_COMMITS).map(AnyRule::Engine).chain(RunRule::ALL.map(AnyRule::Run))
     }
 
     /// Returns the name used in exercise files and verdicts.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             AnyRule::Engine(rule) => rule.name(),
             AnyRule::Run(rule) => rule.name(),
@@ -30,7 +30,7 @@ impl AnyRule {
 
 /// A rule that depends on the history of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RunRule {
+pub(crate) enum RunRule {
     /// A node becomes leader of an epoch only after hearing from a majority of nodes that had reached that epoch.
     LeadersHaveAMajority,
     /// Once node 0 has delivered a command, every other node has it in its log, and would have it after a restart.
@@ -43,7 +43,7 @@ pub enum RunRule {
 }
 
 impl RunRule {
-    pub const ALL: [RunRule; 4] = [
+    pub(crate) const ALL: [RunRule; 4] = [
         RunRule::LeadersHaveAMajority,
         RunRule::BackupsKeepDeliveries,
         RunRule::ReadsAreConfirmed,
@@ -51,7 +51,7 @@ impl RunRule {
     ];
 
     /// Returns the name used in exercise files and verdicts.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             RunRule::LeadersHaveAMajority => "Leaders have a majority",
             RunRule::BackupsKeepDeliveries => "Backups keep what the primary delivers",

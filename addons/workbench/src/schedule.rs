@@ -21,7 +21,7 @@ const PRIME: char = '′';
 
 /// Identifies a message by its contents, because message ids change when moves are removed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct MessageKey {
+pub(crate) struct MessageKey {
     from: NodeId,
     kind: u8,
     /// The fingerprint of its text.
@@ -32,7 +32,7 @@ pub struct MessageKey {
 
 /// What happens at a node.
 #[derive(Clone, PartialEq, Eq)]
-pub enum Move {
+pub(crate) enum Move {
     Receive(MessageKey),
     Duplicate(MessageKey),
     /// The timer with this index fires.
@@ -47,7 +47,7 @@ pub enum Move {
 }
 
 /// The moves of a run.
-pub type Schedule = Vec<(NodeId, Move)>;
+pub(crate) type Schedule = Vec<(NodeId, Move)>;
 
 /// Returns the ids and fingerprints of the messages of one kind on one link, the oldest first.
 fn on_link(world: &World, from: NodeId, to: NodeId, kind: u8) -> Vec<(u32, u64)> {
@@ -60,7 +60,7 @@ fn on_link(world: &World, from: NodeId, to: NodeId, kind: u8) -> Vec<(u32, u64)>
 }
 
 /// Returns the schedule of the run that led to `world`. A client's retry becomes a new request.
-pub fn of(world: &World) -> Option<Schedule> {
+pub(crate) fn of(world: &World) -> Option<Schedule> {
     let mut replay = world.at_start().ok()?;
     let mut moves = Schedule::new();
     // For each node, the number of writes completed since its last move.
@@ -130,7 +130,7 @@ fn with_duplicates(moves: &[(NodeId, Move)]) -> Schedule {
 }
 
 /// Replays a schedule with the manual scheduler, and records it as a scenario script.
-pub struct Player {
+pub(crate) struct Player {
     session: Session,
     /// The moves that were actually executed.
     pub played: Schedule,
@@ -142,7 +142,7 @@ pub struct Player {
 
 impl Player {
     /// Replays `moves` on the cluster of `template` until `done` returns `true`. Skips impossible moves.
-    pub fn play(template: &Scenario, moves: &[(NodeId, Move)], done: impl Fn(&World) -> bool) -> Option<Player> {
+    pub(crate) fn play(template: &Scenario, moves: &[(NodeId, Move)], done: impl Fn(&World) -> bool) -> Option<Player> {
         let write_us =
             if moves.iter().any(|(_, next_move)| matches!(next_move, Move::CrashInWrite(_))) { WRITE_US } else { 0 };
         let scenario = Scenario {
@@ -172,12 +172,12 @@ impl Player {
     }
 
     /// Returns the run so far.
-    pub fn world(&self) -> &World {
+    pub(crate) fn world(&self) -> &World {
         self.session.world()
     }
 
     /// Returns the scenario whose script plays the same run.
-    pub fn scenario(&self) -> Scenario {
+    pub(crate) fn scenario(&self) -> Scenario {
         let stop = Stop { at_us: None, events: Some(self.world().events().into()), quiescent: false };
         Scenario { script: self.script.clone(), stop, ..self.session.scenario().clone() }
     }

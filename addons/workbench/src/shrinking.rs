@@ -28,10 +28,10 @@ const AFTER_DEADLINE_MS: u64 = 100;
 
 /// The fuel (the interpreter's unit of execution cost) allowed for shrinking a failure: about 150,000
 /// small handler calls.
-pub const MAX_FUEL: u64 = 4_000_000_000;
+pub(crate) const MAX_FUEL: u64 = 4_000_000_000;
 
 /// The state of shrinking one failure.
-pub struct Shrinking {
+pub(crate) struct Shrinking {
     /// The shortest failure so far.
     finding: Finding,
     method: Method,
@@ -64,7 +64,7 @@ fn fine_passes() -> impl Iterator<Item = Pass<()>> {
 
 impl Shrinking {
     /// Chooses how to shrink `finding`, the failure of the run `world`. `ending` is given for random runs only.
-    pub fn new(finding: Finding, world: &World, ending: Option<Ending>, max_events: u64) -> Shrinking {
+    pub(crate) fn new(finding: Finding, world: &World, ending: Option<Ending>, max_events: u64) -> Shrinking {
         let method = Method::Done;
         let stable_since = world.stable_since();
         let mut shrinking =
@@ -93,7 +93,7 @@ impl Shrinking {
     }
 
     /// Tries one list of moves, or executes one event. Returns `false` if nothing is left to try.
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         self.method = match std::mem::replace(&mut self.method, Method::Done) {
             Method::Moves(moves, shrinker) => self.remove_moves(moves, shrinker),
             Method::Faults { minimizer, initial_len, attempt } => self.remove_faults(minimizer, initial_len, attempt),
@@ -180,7 +180,7 @@ impl Shrinking {
     }
 
     /// Returns the shortest failure so far, cut off after its missed deadline or violated goal.
-    pub fn finish(self) -> Finding {
+    pub(crate) fn finish(self) -> Finding {
         truncate(&self.finding, self.max_events).unwrap_or(self.finding)
     }
 }

@@ -43,7 +43,7 @@ enum TaskError {
 }
 
 /// Returns whether the program of `plan` passes its fixed and random runs.
-pub fn passes_runs(plan: Plan) -> bool {
+pub(crate) fn passes_runs(plan: Plan) -> bool {
     let mut runner = TrialRunner::new(plan, Scope::Faults, None);
     let mut verdict = Verdict::default();
     while runner.step(&mut verdict) && runner.stage != Stage::Minimize {}
@@ -51,7 +51,12 @@ pub fn passes_runs(plan: Plan) -> bool {
 }
 
 /// Records a failure in `verdict`, and returns it so that the caller can add details.
-pub fn fail<'a>(verdict: &'a mut Verdict, stage: Stage, property: &'static str, sentence: &str) -> &'a mut Failure {
+pub(crate) fn fail<'a>(
+    verdict: &'a mut Verdict,
+    stage: Stage,
+    property: &'static str,
+    sentence: &str,
+) -> &'a mut Failure {
     let end = if sentence.ends_with(['.', '?', '!']) { "" } else { "." };
     verdict.sentence = match sentence.strip_prefix("the ") {
         Some(rest) => format!("The {rest}{end}"),
@@ -100,7 +105,7 @@ impl Task {
 }
 
 /// A trial in progress. A method that returns a `bool` returns `false` once the verdict is complete.
-pub struct TrialRunner {
+pub(crate) struct TrialRunner {
     plan: Plan,
     scope: Scope,
     pub stage: Stage,
@@ -118,7 +123,7 @@ pub struct TrialRunner {
 
 impl TrialRunner {
     /// Begins a trial with the run `first`, if there is one.
-    pub fn new(mut plan: Plan, scope: Scope, first: Option<Attempt>) -> TrialRunner {
+    pub(crate) fn new(mut plan: Plan, scope: Scope, first: Option<Attempt>) -> TrialRunner {
         match scope {
             Scope::Grade => {}
             Scope::Faults => {
@@ -145,12 +150,12 @@ impl TrialRunner {
     }
 
     /// Returns the number of distinct states of the current search.
-    pub fn states(&self) -> u64 {
+    pub(crate) fn states(&self) -> u64 {
         if let Some(Task::Search(search)) = &self.task { search.states() } else { 0 }
     }
 
     /// Executes one event, expands one state, takes one step of a walk, or goes from one task to the next.
-    pub fn step(&mut self, verdict: &mut Verdict) -> bool {
+    pub(crate) fn step(&mut self, verdict: &mut Verdict) -> bool {
         let fuel_before = call::total_fuel();
         let within_bound = self.fuel_used < self.plan.work;
         let task_continues = match &mut self.task {

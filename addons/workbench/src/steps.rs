@@ -48,7 +48,6 @@ pub struct Step {
 
 /// Additional information about a [`Step`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct StepDetail {
     /// The fields of the received message, such as `term: 2`.
     pub message: Vec<String>,
@@ -91,12 +90,6 @@ pub struct Steps {
 }
 
 impl Steps {
-    /// Returns the steps around the cursor, as far as the run has been simulated.
-    pub fn of(session: &Session) -> Steps {
-        let (steps, _details) = Steps::with_details(session);
-        steps
-    }
-
     /// Returns the steps around the cursor, and the details of each row.
     pub fn with_details(session: &Session) -> (Steps, Vec<StepDetail>) {
         let goal_lost_at = event_that_lost_goal(session.head());

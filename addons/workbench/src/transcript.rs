@@ -11,7 +11,7 @@ use consensus_simulation::simulation::{Event, EventKind, MilestoneKind, World};
 
 /// One line of text for each step of a failing run.
 #[derive(Default)]
-pub struct Transcript {
+pub(crate) struct Transcript {
     pub steps: Vec<String>,
     /// The time of each step, unless the scheduler is manual.
     pub times_ms: Vec<u64>,
@@ -22,7 +22,7 @@ pub struct Transcript {
 
 impl Transcript {
     /// Replays the run of `finding`, and describes its steps.
-    pub fn of(finding: &Finding) -> Transcript {
+    pub(crate) fn of(finding: &Finding) -> Transcript {
         let Ok(mut world) = Session::initial_world(finding.recording.clone()) else { return Transcript::default() };
         let mut steps = Vec::<String>::new();
         let mut times_ms = Vec::new();

@@ -11,11 +11,11 @@ use consensus_simulation::scenario::json::{Path, is_word, unsigned};
 use serde_json::Value;
 
 /// Describes a valid command in error messages.
-pub const EXPECTED_COMMAND: &str = "a command that onRequest was given, or \"noop\"";
+pub(crate) const EXPECTED_COMMAND: &str = "a command that onRequest was given, or \"noop\"";
 
 /// The role, the epoch and the log of a node.
 #[derive(Debug, Default, Hash)]
-pub struct View {
+pub(crate) struct View {
     /// The program's own name for the role.
     role: Option<&'static str>,
     pub kind: NodeRole,
@@ -32,7 +32,7 @@ pub struct View {
 
 impl View {
     /// Reads the result of `show` in a cluster of `nodes` nodes. A field that is `null` counts as absent.
-    pub fn read(mut json: Value, nodes: usize) -> Result<View, FieldError> {
+    pub(crate) fn read(mut json: Value, nodes: usize) -> Result<View, FieldError> {
         match &mut json {
             Value::Null => return Ok(View::default()),
             Value::Object(fields) => {
@@ -84,7 +84,7 @@ impl View {
     }
 
     /// Converts the view to the engine's type.
-    pub fn summary(&self) -> NodeSummary {
+    pub(crate) fn summary(&self) -> NodeSummary {
         let leads = self.leader_epoch().is_some();
         NodeSummary {
             role: self.role.unwrap_or(if leads { "leader" } else { "node" }),
@@ -98,17 +98,17 @@ impl View {
     }
 
     /// Returns the epoch of the last entry and the length of the log. A greater pair means a more up-to-date log.
-    pub fn log_recency(&self) -> (Option<u64>, usize) {
+    pub(crate) fn log_recency(&self) -> (Option<u64>, usize) {
         (self.log.last().map(|entry| entry.epoch), self.log.len())
     }
 
     /// Returns the entry at the 1-based `position`.
-    pub fn entry(&self, position: u64) -> Option<LogEntry> {
+    pub(crate) fn entry(&self, position: u64) -> Option<LogEntry> {
         self.log.get(usize::try_from(position.checked_sub(1)?).ok()?).copied()
     }
 
     /// Returns the changes from the view `before` to this one. `before` is `None` if the node is starting.
-    pub fn facts(&self, before: Option<&View>) -> Vec<Fact> {
+    pub(crate) fn facts(&self, before: Option<&View>) -> Vec<Fact> {
         let empty = View::default();
         let mut facts = Vec::new();
         let is_start = before.is_none();

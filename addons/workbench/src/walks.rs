@@ -18,7 +18,7 @@ const MAX_STEPS: u64 = 2_000;
 const DEFAULT_STEPS: u64 = 100;
 
 /// Reads the optional field `nodes`, a range of cluster sizes, from an exercise's `walks` or `random` object.
-pub fn cluster_sizes(object: &Object<'_>) -> Result<Option<RangeInclusive<u8>>, FieldError> {
+pub(crate) fn cluster_sizes(object: &Object<'_>) -> Result<Option<RangeInclusive<u8>>, FieldError> {
     object.optional("nodes", "the least and the most nodes, from 1 to 25, as in [3, 5]", |json| {
         let [min, max] = &json.as_array()?[..] else { return None };
         let min = unsigned(min, 1, 25)?;
@@ -27,14 +27,14 @@ pub fn cluster_sizes(object: &Object<'_>) -> Result<Option<RangeInclusive<u8>>, 
 }
 
 /// The validated configuration of an exercise's walks.
-pub struct PlannedWalks {
+pub(crate) struct PlannedWalks {
     scenario: Scenario,
     plan: Plan,
 }
 
 impl PlannedWalks {
     /// Reads the field `walks` of an exercise. `description` holds the declarations of the program in `scenario`.
-    pub fn read(
+    pub(crate) fn read(
         json: &Value,
         path: &Path<'_>,
         scenario: &Scenario,
@@ -59,22 +59,22 @@ impl PlannedWalks {
     }
 
     /// Returns the range of cluster sizes.
-    pub fn sizes(&self) -> RangeInclusive<u8> {
+    pub(crate) fn sizes(&self) -> RangeInclusive<u8> {
         self.plan.nodes.clone()
     }
 
     /// Starts the walks, or fails if the engine rejects the configuration.
-    pub fn begin(&self) -> Result<Walks, InputError> {
+    pub(crate) fn begin(&self) -> Result<Walks, InputError> {
         Walks::new(&self.scenario, self.plan.clone())
     }
 
     /// Returns whether all walks were taken, and none has failed.
-    pub fn are_complete(&self, outcome: &Outcome) -> bool {
+    pub(crate) fn are_complete(&self, outcome: &Outcome) -> bool {
         outcome.finding.is_none() && outcome.progress.walks == self.plan.walks
     }
 
     /// Describes the coverage of walks that found no reproducible failure.
-    pub fn sentence(&self, outcome: &Outcome) -> String {
+    pub(crate) fn sentence(&self, outcome: &Outcome) -> String {
         let extent = outcome.extent();
         let seed = outcome.seed;
         let planned = self.plan.walks;

@@ -7,13 +7,12 @@ use consensus_protocols::protocol::NodeId;
 pub const YOURS: &str = "Your own";
 pub const WRITE: &str = "Write a protocol";
 pub const ABOUT: &str = "A few handlers in JavaScript. The page runs them, and looks for a run that breaks them.";
-pub const EXERCISES: &str = "Open the exercises";
 pub const LOADING: &str = "Loading the workbench …";
 
 // The list of steps, which is shown with the stage (the picture of the nodes).
 pub const RUN: &str = "The stage and the steps";
 pub const STEPS: &str = "The steps of the run";
-pub const UNWRITTEN: &str = " before its write is done";
+pub(crate) const UNWRITTEN: &str = " before its write is done";
 pub const LOGGED: &str = "log";
 pub const MESSAGE: &str = "fields";
 pub const WENT_WRONG: &str = " (things go wrong here)";

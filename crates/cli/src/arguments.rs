@@ -18,14 +18,14 @@ struct Arguments {
 }
 
 /// What the command line asks for.
-pub enum Request {
+pub(crate) enum Request {
     Run(Box<Command>),
     /// Print this help or version text.
     Print(String),
 }
 
 /// Returns clap's definition of all commands and options.
-pub fn definition() -> clap::Command {
+pub(crate) fn definition() -> clap::Command {
     let version = format!("{} (engine {ENGINE})", env!("CARGO_PKG_VERSION"));
     // Always treat the argument after an option as its value, so that `--runs -1` is reported as an invalid number and
     // not as an unknown option.
@@ -41,7 +41,7 @@ pub fn definition() -> clap::Command {
 }
 
 /// Parses `args`, whose first element is the program name.
-pub fn parse(args: Vec<OsString>) -> Result<Request> {
+pub(crate) fn parse(args: Vec<OsString>) -> Result<Request> {
     let mut definition = definition();
     definition.build();
     if let Some(help) = requested_help(&mut definition, args.get(1..).unwrap_or_default()) {

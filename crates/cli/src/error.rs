@@ -14,7 +14,7 @@ struct LocatedError {
     cause: anyhow::Error,
 }
 
-pub trait PrefixError<T> {
+pub(crate) trait PrefixError<T> {
     /// Wraps the error, so that it displays as `location: message`.
     fn prefix_error(self, location: impl Display) -> anyhow::Result<T>;
 }

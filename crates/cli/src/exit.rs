@@ -4,7 +4,7 @@ use anyhow::Result;
 
 /// The outcome of a command. The discriminant is the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Exit {
+pub(crate) enum Exit {
     Success = 0,
     /// The input is wrong, or the output cannot be written.
     Error = 2,
@@ -18,19 +18,19 @@ pub enum Exit {
 
 impl Exit {
     /// Returns [`Exit::Violated`] if `violated`, and [`Exit::Success`] otherwise.
-    pub fn verdict(violated: bool) -> Exit {
+    pub(crate) fn verdict(violated: bool) -> Exit {
         if violated { Exit::Violated } else { Exit::Success }
     }
 
     /// Returns the exit code of a check. A violation counts even if the rest of the check is inconclusive.
-    pub fn of_check(violated: bool, inconclusive: bool) -> Exit {
+    pub(crate) fn of_check(violated: bool, inconclusive: bool) -> Exit {
         if inconclusive && !violated { Exit::Inconclusive } else { Exit::verdict(violated) }
     }
 }
 
 // The arguments of a command that can be inconclusive. No doc comment, because clap would show it as the command's help.
 #[derive(clap::Args)]
-pub struct Check<A: clap::Args> {
+pub(crate) struct Check<A: clap::Args> {
     /// Exit with 0 instead of 5 if the result is inconclusive
     #[arg(long)]
     allow_inconclusive: bool,
@@ -43,7 +43,7 @@ pub struct Check<A: clap::Args> {
 
 impl<A: clap::Args> Check<A> {
     /// Runs `command`, and applies `--allow-inconclusive` to its exit code.
-    pub fn run(self, command: fn(A) -> Result<Exit>) -> Result<Exit> {
+    pub(crate) fn run(self, command: fn(A) -> Result<Exit>) -> Result<Exit> {
         match command(self.arguments)? {
             Exit::Inconclusive if self.allow_inconclusive => Ok(Exit::Success),
             exit => Ok(exit),
@@ -52,7 +52,7 @@ impl<A: clap::Args> Check<A> {
 }
 
 /// The list of exit codes at the end of `--help`.
-pub const HELP: &str = "\
+pub(crate) const HELP: &str = "\
 Exit codes:
   0  success
   2  the input is invalid or the output could not be written; see standard error

@@ -29,7 +29,7 @@ const SHIPPED: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/shipped.rs"
 // The positional argument of every command that takes a run. Not a doc comment, because clap would show it in place of
 // the command's help.
 #[derive(clap::Args)]
-pub struct Source {
+pub(crate) struct Source {
     /// A scenario file, the name of a shipped scenario, a playground link (or a file containing one), or - for standard
     /// input
     #[arg(value_name = "FILE|LINK", value_hint = clap::ValueHint::FilePath)]
@@ -38,20 +38,20 @@ pub struct Source {
 
 impl Source {
     /// Reads the recording, and prints any warning about it.
-    pub fn recording(&self) -> Result<Recording> {
+    pub(crate) fn recording(&self) -> Result<Recording> {
         let (recording, warning) = Recording::from_file(resolve_source(&self.source)?.as_bytes())?;
         warning.into_iter().for_each(notice);
         Ok(recording)
     }
 
     /// Reads the recording, and replays it up to its cursor.
-    pub fn session(&self) -> Result<Session> {
+    pub(crate) fn session(&self) -> Result<Session> {
         replay(self.recording()?)
     }
 }
 
 /// Replays a recording up to its cursor. Fails if the simulation rejects one of its steps.
-pub fn replay(recording: Recording) -> Result<Session> {
+pub(crate) fn replay(recording: Recording) -> Result<Session> {
     let session = Session::open(recording)?;
     match session.world().ended() {
         Some(EndReason::Rejected(message)) => bail!("{message}"),
@@ -60,7 +60,7 @@ pub fn replay(recording: Recording) -> Result<Session> {
 }
 
 /// Prints a notice if a link's moment has stopped `world` before the last step of its script.
-pub fn warn_of_remaining_steps(world: &World) {
+pub(crate) fn warn_of_remaining_steps(world: &World) {
     let remaining = world.scenario().script.len().saturating_sub(world.next_step());
     if world.ended().is_none() && remaining > 0 {
         notice(format_args!(
@@ -72,12 +72,12 @@ pub fn warn_of_remaining_steps(world: &World) {
 }
 
 /// Returns the name to use for `path` in messages.
-pub fn display_name(path: &str) -> &str {
+pub(crate) fn display_name(path: &str) -> &str {
     if path == STDIN { "standard input" } else { path }
 }
 
 /// Opens a file or standard input. Standard input can be opened only once.
-pub fn open(path: &str) -> Result<Box<dyn Read>> {
+pub(crate) fn open(path: &str) -> Result<Box<dyn Read>> {
     static STDIN_READ: AtomicBool = AtomicBool::new(false);
     Ok(match path {
         STDIN if STDIN_READ.swap(true, Ordering::Relaxed) => bail!("only one argument can be -"),
@@ -87,7 +87,7 @@ pub fn open(path: &str) -> Result<Box<dyn Read>> {
 }
 
 /// Reads a file, or standard input, of at most `max_bytes` bytes.
-pub fn read_bytes(path: &str, max_bytes: usize) -> Result<Vec<u8>> {
+pub(crate) fn read_bytes(path: &str, max_bytes: usize) -> Result<Vec<u8>> {
     let reader = open(path)?;
     let mut bytes = Vec::new();
     // One extra byte is enough to detect oversized input, even if it is endless.
@@ -99,7 +99,7 @@ pub fn read_bytes(path: &str, max_bytes: usize) -> Result<Vec<u8>> {
 }
 
 /// Reads a text file, or standard input, of at most `max_bytes` bytes, in any encoding that the engine knows.
-pub fn read_text(path: &str, max_bytes: usize) -> Result<String> {
+pub(crate) fn read_text(path: &str, max_bytes: usize) -> Result<String> {
     let bytes = read_bytes(path, max_bytes)?;
     let text = consensus_simulation::input::text(&bytes).prefix_error(display_name(path))?;
     Ok(text.into_owned())
@@ -107,7 +107,7 @@ pub fn read_text(path: &str, max_bytes: usize) -> Result<String> {
 
 /// Reads a file that the collection at `path` refers to. Returns `None` if there is no file at `location`.
 /// The error is a `String`, as the library's `Find` callback requires.
-pub fn read_referenced_file(path: &str, location: &FileLocation) -> Result<Option<String>, String> {
+pub(crate) fn read_referenced_file(path: &str, location: &FileLocation) -> Result<Option<String>, String> {
     if location.shipped {
         return Ok(SHIPPED.iter().find(|(path, _)| *path == location.path).map(|(_, text)| (*text).to_owned()));
     }
@@ -119,14 +119,14 @@ pub fn read_referenced_file(path: &str, location: &FileLocation) -> Result<Optio
 }
 
 /// Reads a lecturer's homework file, and the files that it refers to.
-pub fn read_homework(path: &str) -> Result<homework::Source> {
+pub(crate) fn read_homework(path: &str) -> Result<homework::Source> {
     let text = read_text(path, bounds::FILE_BYTES)?;
     homework::Source::find(&text, &|location| read_referenced_file(path, location)).prefix_error(display_name(path))
 }
 
 /// Resolves a [`Source`] argument to the text of a scenario or a link. A file takes precedence over a shipped scenario.
 /// A link to a position (a protocol state that a user has typed) resolves to a run that reaches that state.
-pub fn resolve_source(source: &str) -> Result<String> {
+pub(crate) fn resolve_source(source: &str) -> Result<String> {
     if source != STDIN && !Path::new(source).exists() {
         if link::find(source).next().is_some() || address::text(source).is_some() {
             return Ok(runs::resolve(source.to_owned())?);

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use std::str::FromStr;
 
 /// Returns a clap value parser that accepts the numbers in `min..=max`.
-pub fn number<T>(min: T, max: T) -> impl Fn(&str) -> Result<T> + Clone
+pub(crate) fn number<T>(min: T, max: T) -> impl Fn(&str) -> Result<T> + Clone
 where
     T: Copy + Display + FromStr + PartialOrd,
 {
@@ -16,6 +16,6 @@ where
 }
 
 /// Returns the number of threads that a search uses by default.
-pub fn default_threads() -> usize {
+pub(crate) fn default_threads() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }

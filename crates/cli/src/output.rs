@@ -9,7 +9,7 @@ use std::io::{self, BufWriter, ErrorKind, Write};
 
 /// Calls `write_content` with buffered standard output. A broken pipe, as caused by `head`, is ignored, so that the
 /// command still exits with the code for its result.
-pub fn write(write_content: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<()> {
+pub(crate) fn write(write_content: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<()> {
     let mut output = BufWriter::new(io::stdout().lock());
     match write_content(&mut output).and_then(|()| output.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error).prefix_error("standard output"),
@@ -18,22 +18,22 @@ pub fn write(write_content: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Re
 }
 
 /// Prints `text` on standard output without adding a newline.
-pub fn print_raw(text: &str) -> Result<()> {
+pub(crate) fn print_raw(text: &str) -> Result<()> {
     write(|output| output.write_all(text.as_bytes()))
 }
 
 /// Prints `text` and a newline on standard output, with control characters escaped.
-pub fn print(text: impl Display) -> Result<()> {
+pub(crate) fn print(text: impl Display) -> Result<()> {
     print_lines(text.to_string().split('\n'))
 }
 
 /// Prints each item as one line of standard output, with control characters escaped.
-pub fn print_lines(mut lines: impl Iterator<Item = impl AsRef<str>>) -> Result<()> {
+pub(crate) fn print_lines(mut lines: impl Iterator<Item = impl AsRef<str>>) -> Result<()> {
     write(|output| lines.try_for_each(|line| writeln!(output, "{}", printable(line.as_ref()))))
 }
 
 /// Prints `value` as indented JSON, without holding the text in memory.
-pub fn print_json(value: &impl Serialize) -> Result<()> {
+pub(crate) fn print_json(value: &impl Serialize) -> Result<()> {
     write(|output| {
         serde_json::to_writer_pretty(Escaping(output), value)?;
         writeln!(output)
@@ -58,6 +58,6 @@ impl Write for Escaping<'_> {
 }
 
 /// Prints one line on standard error. A failed write is ignored, because it could not be reported anywhere.
-pub fn notice(message: impl Display) {
+pub(crate) fn notice(message: impl Display) {
     let _ = writeln!(io::stderr(), "{}", printable(&message.to_string()));
 }

@@ -4,17 +4,17 @@ use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use std::time::Duration;
 
 /// A progress bar or spinner. Drop it before printing the result, or print inside [`StatusLine::suspend`].
-pub struct StatusLine(ProgressBar);
+pub(crate) struct StatusLine(ProgressBar);
 
 impl StatusLine {
     /// Starts a bar for `total` units of work. `units` is their label, such as "runs".
-    pub fn bar(total: u64, units: &str) -> StatusLine {
+    pub(crate) fn bar(total: u64, units: &str) -> StatusLine {
         let template = format!("{{bar:24}} {{human_pos}} of {{human_len}} {units}, {{eta}} left  {{wide_msg}}");
         StatusLine::start(ProgressBar::new(total), &template)
     }
 
     /// Starts a spinner for an unknown amount of work.
-    pub fn spinner(message: impl Into<String>) -> StatusLine {
+    pub(crate) fn spinner(message: impl Into<String>) -> StatusLine {
         StatusLine::start(ProgressBar::new_spinner().with_message(message.into()), "{spinner} {elapsed} {wide_msg}")
     }
 
@@ -28,24 +28,24 @@ impl StatusLine {
     }
 
     /// Counts one unit as done.
-    pub fn advance(&self) {
+    pub(crate) fn advance(&self) {
         self.0.inc(1);
     }
 
     /// Sets how many units are done.
-    pub fn set_completed(&self, done: u64) {
+    pub(crate) fn set_completed(&self, done: u64) {
         self.0.set_position(done);
     }
 
     /// Replaces the text of the line. Without a terminal, `message` is not called.
-    pub fn set_message(&self, message: impl FnOnce() -> String) {
+    pub(crate) fn set_message(&self, message: impl FnOnce() -> String) {
         if !self.0.is_hidden() {
             self.0.set_message(message());
         }
     }
 
     /// Hides the line while `print` writes to the terminal.
-    pub fn suspend<T>(&self, print: impl FnOnce() -> T) -> T {
+    pub(crate) fn suspend<T>(&self, print: impl FnOnce() -> T) -> T {
         self.0.suspend(print)
     }
 }

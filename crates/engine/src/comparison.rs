@@ -21,7 +21,6 @@ use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
 
 /// Why a run cannot be repeated on another protocol.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum ComparisonError {
     /// A protocol rejects the scenario's settings.
     #[error(transparent)]
@@ -85,7 +84,7 @@ fn accepts_value(setting: &Setting, value: SettingValue) -> bool {
 /// seeds. If the user crashed the leader and never restarted it, the script crashes whichever node leads at the time.
 ///
 /// Grades depend on this conversion, so it fails unless the script reproduces the recording exactly.
-pub fn with_faults(recording: Recording) -> Result<Scenario, ComparisonError> {
+pub(crate) fn with_faults(recording: Recording) -> Result<Scenario, ComparisonError> {
     let mut world = Session::initial_world(recording.clone())?;
     let mut changed = recording.clone();
     for intervention in &mut changed.interventions {
@@ -114,7 +113,7 @@ pub fn with_faults(recording: Recording) -> Result<Scenario, ComparisonError> {
 }
 
 /// Returns the longest time without a newly committed command, µs, after the first one.
-pub fn standstill(world: &World) -> u64 {
+pub(crate) fn standstill(world: &World) -> u64 {
     let mut times: Vec<u64> = commit_times(world).collect();
     if !times.is_empty() {
         times.push(world.now());

@@ -40,7 +40,7 @@ pub fn is_unknown(condition: &Condition, world: &World) -> bool {
 }
 
 /// Returns the event count at which `condition` last became true, or `None` if it is false in `world`.
-pub fn since(condition: &Condition, world: &World) -> Option<u32> {
+pub(crate) fn since(condition: &Condition, world: &World) -> Option<u32> {
     let mut past = world.at_start().ok()?;
     let mut evaluation = Evaluation::before(condition.clone(), &past);
     let mut since = None;

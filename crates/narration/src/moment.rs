@@ -56,12 +56,6 @@ pub fn lasts(session: &Session, displayed_time: u64) -> bool {
     opened && has_hint && session.interventions().is_empty()
 }
 
-/// Replaces the headline's title with the scenario's, until the visitor intervenes or a property is violated. The text
-/// below it is the author's hint during the key moment, and describes the current state at other times.
-pub fn introduce(headline: &mut Headline, session: &Session, displayed_time: u64) {
-    introduce_with(headline, session, lasts(session, displayed_time));
-}
-
 /// Works like [`introduce`], but lets the caller decide whether the hint is shown.
 pub fn introduce_with(headline: &mut Headline, session: &Session, show_hint: bool) {
     let scenario = session.scenario();

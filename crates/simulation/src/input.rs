@@ -11,7 +11,6 @@ use thiserror::Error;
 
 /// Why input was rejected. Each variant holds a one-sentence message for the user.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum InputError {
     /// The input is damaged, too large, or breaks the rules of its format.
     #[error("{0}")]
@@ -29,7 +28,6 @@ impl From<InputError> for String {
 
 /// Why a file cannot be read as text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum FileError {
     /// The file exceeds the size limit.
     #[error("the file has {bytes} bytes; at most {max_bytes} are read")]

@@ -109,7 +109,7 @@ impl FaultSchedule {
         self.roles.steps.retain(|role| keep(role.at_us, &role.verb));
     }
 
-    pub fn roles(&self) -> &FaultRoles {
+    pub(crate) fn roles(&self) -> &FaultRoles {
         &self.roles
     }
 

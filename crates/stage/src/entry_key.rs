@@ -12,7 +12,7 @@ use consensus_views::protocols::logs::overview::Overview;
 use consensus_views::protocols::logs::{Cell, EntryStyle};
 use consensus_views::state::cluster::Cluster;
 
-pub const REPLACED: &str = "will be replaced";
+pub(crate) const REPLACED: &str = "will be replaced";
 
 /// The style of an entry on the stage. Unlike a figure, the stage distinguishes a chosen entry from a committed one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,55 +50,6 @@ impl TileStyle {
     }
 }
 
-/// The legend's explanation of one style.
-struct LegendItem {
-    css_class: &'static str,
-    /// The short label.
-    meaning: &'static str,
-    /// The exact condition under which an entry has the style.
-    condition: &'static str,
-}
-
-const CONFIRMED: LegendItem = LegendItem {
-    css_class: "confirmed",
-    meaning: "committed",
-    condition: "The entry is committed, and this node knows that.",
-};
-
-const UNHEARD: LegendItem = LegendItem {
-    css_class: "unheard",
-    meaning: "chosen, not told yet",
-    condition: "A quorum has accepted the entry, and this node does not know that yet. It is committed \
-                once some node knows.",
-};
-
-const WAITING: LegendItem = LegendItem {
-    css_class: "waiting",
-    meaning: "stored, not chosen",
-    condition: "The entry is in the log, and is not chosen. Another entry may replace it.",
-};
-
-/// Replaces [`UNHEARD`] in views that cannot tell whether a quorum has accepted an entry.
-const UNHEARD_WITHOUT_QUORUM: LegendItem = LegendItem {
-    css_class: "unheard",
-    meaning: "committed elsewhere",
-    condition: "The entry is committed, and this node’s commit index is lower.",
-};
-
-/// Replaces [`WAITING`] in views that cannot tell whether a quorum has accepted an entry.
-const WAITING_WITHOUT_QUORUM: LegendItem = LegendItem {
-    css_class: "waiting",
-    meaning: "not known to be committed",
-    condition: "The entry is in the log, and no node is known to have committed it.",
-};
-
-/// For each style: its CSS class, a short meaning, and the exact condition under which an entry has it.
-pub const KEY: [(&str, &str, &str); 3] = [
-    (CONFIRMED.css_class, CONFIRMED.meaning, CONFIRMED.condition),
-    (UNHEARD.css_class, UNHEARD.meaning, UNHEARD.condition),
-    (WAITING.css_class, WAITING.meaning, WAITING.condition),
-];
-
 /// The legend of one view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EntryKey {
@@ -119,18 +70,12 @@ impl EntryKey {
     /// Returns the short meaning of a style.
     pub fn meaning(self, style: EntryStyle) -> &'static str {
         match style {
-            EntryStyle::Confirmed => CONFIRMED.meaning,
-            EntryStyle::Unheard if self.shows_chosen => UNHEARD.meaning,
-            EntryStyle::Unheard => UNHEARD_WITHOUT_QUORUM.meaning,
-            EntryStyle::Waiting if self.shows_chosen => WAITING.meaning,
-            EntryStyle::Waiting => WAITING_WITHOUT_QUORUM.meaning,
+            EntryStyle::Confirmed => "committed",
+            EntryStyle::Unheard if self.shows_chosen => "chosen, not told yet",
+            EntryStyle::Unheard => "committed elsewhere",
+            EntryStyle::Waiting if self.shows_chosen => "stored, not chosen",
+            EntryStyle::Waiting => "not known to be committed",
             EntryStyle::Replaced => REPLACED,
         }
-    }
-
-    /// Returns the exact condition that a short [meaning](EntryKey::meaning) summarises.
-    pub fn condition(meaning: &str) -> Option<&'static str> {
-        let items = [CONFIRMED, UNHEARD, WAITING, UNHEARD_WITHOUT_QUORUM, WAITING_WITHOUT_QUORUM];
-        items.iter().find(|item| item.meaning == meaning).map(|item| item.condition)
     }
 }

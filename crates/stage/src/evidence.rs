@@ -24,7 +24,6 @@ const MIN_OFFSET_US: i64 = 1000;
 
 /// One fact about a node. Durations are in µs of true time, so those of different nodes can be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fact {
     /// Its term, ballot, epoch or view. For a crashed node, it is the one on its disk.
     Epoch(u64),
@@ -53,7 +52,6 @@ impl Fact {
 
 /// The facts of one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Evidence {
     /// Indexed by node.
     facts: Vec<Vec<Fact>>,

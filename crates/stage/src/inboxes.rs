@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 
 /// A message in its receiver's inbox.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Waiting {
     pub id: u32,
     pub from: NodeId,
@@ -25,7 +24,6 @@ pub struct Waiting {
 /// What the static layout (the rows and the legend) needs to know about the messages. Unlike the coordinates of moving
 /// messages, this does not change in every frame.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Inboxes {
     /// The messages that wait, the oldest first.
     pub waiting: Vec<Waiting>,

@@ -43,7 +43,7 @@ impl LogLabels {
         }
     }
 
-    pub(crate) fn has_zxids(&self) -> bool {
+    fn has_zxids(&self) -> bool {
         self.epoch_starts.is_some()
     }
 

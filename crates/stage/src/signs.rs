@@ -9,7 +9,6 @@ use std::rc::Rc;
 
 /// The shape of a sign.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Glyph {
     /// A box like a log entry's: a command that the receiver should store.
     Command,
@@ -29,7 +28,6 @@ pub enum Glyph {
 
 /// How a message is drawn.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Sign {
     pub glyph: Glyph,
     /// The name of the first command that the message carries, ignoring no-ops.

@@ -44,7 +44,6 @@ const REPLY_SEARCH_LIMIT: usize = 24;
 
 /// The state of playback, narration and the pointer in one frame.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct FrameState<'a> {
     /// The beat that is being narrated.
     pub beat: Option<&'a Beat>,

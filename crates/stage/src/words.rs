@@ -14,8 +14,6 @@ use consensus_views::protocols::work::OpenWork;
 use consensus_views::state::cluster::{Cluster, Node, Status};
 use consensus_views::state::violation::BrokenGuarantee;
 
-pub use super::entry_key::{KEY, REPLACED};
-
 pub const LABEL: &str = "The nodes and their logs";
 /// Appended to the explanation of the quorum tallies.
 pub const ONE_RECEIVER: &str = "Select a node to bring the messages to it forward.";
@@ -23,8 +21,6 @@ pub const ONE_RECEIVER: &str = "Select a node to bring the messages to it forwar
 pub const CONFIRMED: (&str, &str) = ("Committed", "up to here");
 /// Replaces "up to here" if another side has committed later entries.
 const MORE_ELSEWHERE: &str = "up to here; more elsewhere";
-/// Explains the small messages in a large cluster.
-pub const DOTS: &str = "The moving dots are messages.";
 pub const NO_MESSAGE_PASSES: &str = "no message passes";
 pub(crate) const EXCEPT_FOR_CLIENTS: &str = ", but clients reach both sides";
 /// The caption of a replicated log. It is phrased as a goal, because the run may be about to violate it.
@@ -32,66 +28,46 @@ pub const CAPTION: &str = "Goal: total order broadcast";
 pub(crate) const CAPTION_WITH_TWINS: &str = "Goal: one order on every honest node (total order broadcast)";
 /// Explains the frames around the rows in a run with a Byzantine node.
 pub(crate) const AUDIENCE: &str = "A frame: one Byzantine copy, and the nodes that hear it";
-pub const CONSENSUS: &str = "Goal: one value on every node (consensus)";
+const CONSENSUS: &str = "Goal: one value on every node (consensus)";
 pub const TOTAL_ORDER: &str =
     "A committed command keeps its index, and every node that applies it does so in the same order.";
-pub const EARLIER: &str = "Earlier ones are not shown.";
-pub const CRASHED: &str = "crashed";
-pub const RESTARTED: &str = "restarted";
+const CRASHED: &str = "crashed";
+const RESTARTED: &str = "restarted";
 pub const NOT_A_MEMBER: &str = "not a member";
 pub const ARROW_KEYS: &str = "The up and down arrow keys move between the nodes, and E explains an entry.";
 /// The label of the switch that shows everything.
 pub const DETAILS: &str = "Details";
-pub const PAUSED: &str = "paused";
-pub const NOT_STARTED: &str = "not started";
-pub const RECOVERS: &str = "recovering";
-pub const NEVER: &str = "never heard from";
+const PAUSED: &str = "paused";
+const NOT_STARTED: &str = "not started";
+const RECOVERS: &str = "recovering";
+const NEVER: &str = "never heard from";
 pub const AGAIN: &str = "sent twice, applied once";
 /// The legend's labels for a repeated command and for a no-op.
 pub(crate) const SENT_TWICE: &str = "sent twice";
 pub(crate) const WITHOUT_COMMAND: &str = "no command";
-pub const VOTES: [&str; 2] = ["votes for it", "does not"];
-pub const LOST: &str = "lost message";
+pub(crate) const LOST: &str = "lost message";
 /// The legend's labels for the states of links, for a timer, and for a message that its receiver holds back.
 pub(crate) const CUT_LINK: &str = "cut link";
 pub(crate) const SLOW_LINK: &str = "slow link";
 pub(crate) const HELD: &str = "held on its way";
 pub(crate) const TIMER: &str = "time left on a timer";
 pub(crate) const PARKED: &str = "arrived, but held back";
-pub const OLD_LEADER: &str = "old leader";
+const OLD_LEADER: &str = "old leader";
 pub const NO_COMMAND: &str = "no-op: an entry without a command";
 /// Precedes the log indexes above the columns.
 pub(crate) const INDEX: &str = "index";
 pub(crate) const LATE: &str = "late";
 
-/// Returns the meaning of a log entry's style, given its CSS class.
-pub fn style(class: &str) -> &'static str {
-    KEY.iter().find(|(candidate, ..)| *candidate == class).map_or(REPLACED, |(_, meaning, _)| meaning)
-}
-
 pub const BROKEN: &str = "Broken";
 /// Precedes the statement of a violated property.
-pub const SHOULD_HOLD: &str = "This should hold: ";
+const SHOULD_HOLD: &str = "This should hold: ";
 /// Replaces [`SHOULD_HOLD`] if the run breaks the protocol's assumptions.
-pub const HOLDS_IN_MODEL: &str = "Promised only within the model: ";
+const HOLDS_IN_MODEL: &str = "Promised only within the model: ";
 
 /// Returns whether the name of a command says which client it is from, as in "A2".
-pub fn is_of_client(name: &str) -> bool {
+pub(crate) fn is_of_client(name: &str) -> bool {
     let number = name.strip_prefix(|character: char| character.is_ascii_uppercase());
     number.is_some_and(|number| !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit()))
-}
-
-/// Describes what `node` has committed, as a main text and a detail. Returns `None` unless it is one of two nodes that
-/// disagree.
-pub fn confirmed(broken: &BrokenGuarantee, node: NodeId) -> Option<(String, String)> {
-    let disagreement = broken.disagreement.as_ref()?;
-    let index = disagreement.sides.iter().position(|(side, _)| *side == node)?;
-    let detail = match (index, disagreement.was_answered) {
-        (0, true) => "and told the client".to_owned(),
-        (0, false) => String::new(),
-        _ => format!("{} later", english::short_seconds(disagreement.later)),
-    };
-    Some((format!("committed {}", disagreement.sides[index].1), detail))
 }
 
 /// Returns the text that precedes the statement of a violated property. Too many Byzantine nodes break the assumptions
@@ -359,35 +335,24 @@ pub fn behind(count: u64) -> String {
     }
 }
 
-pub fn waiting(count: usize) -> String {
+fn waiting(count: usize) -> String {
     if count == 1 { "1 command waits".to_owned() } else { format!("{count} commands wait") }
 }
 
 /// A leader commits the commands of earlier terms only together with one of its own.
-pub const NEEDS_NEWER: &str = "waits for a new command";
+const NEEDS_NEWER: &str = "waits for a new command";
 
 /// Says how many more acknowledgements an entry needs.
 pub fn needs(more: usize) -> String {
     format!("needs {} more {}", english::number(more), if more == 1 { "answer" } else { "answers" })
 }
 
-/// Explains epoch numbers. `word` is the protocol's name for an epoch, and `numbered` is set if entries show theirs.
-pub fn epochs(word: &str, numbered: bool) -> String {
-    let commands = if numbered { "; on a command: when it was written" } else { "" };
-    format!("{word}: higher is newer{commands}")
-}
-
-/// Formats the size of a side of the network, as in "Three of five".
-pub fn side(nodes: usize, all: usize) -> String {
-    format!("{} of {}", english::upper(&english::number(nodes)), english::number(all))
-}
-
 /// Returns the label of an election timer.
-pub fn asks_in(ms: u64) -> String {
+pub(crate) fn asks_in(ms: u64) -> String {
     format!("times out in {ms} ms")
 }
 
-pub fn ago(ms: u64) -> String {
+fn ago(ms: u64) -> String {
     format!("{} ago", english::short_seconds(ms * 1000))
 }
 
@@ -398,11 +363,6 @@ pub fn reaches(nodes: NodeSet) -> String {
     } else {
         format!("reaches only {}", english::nodes(nodes))
     }
-}
-
-/// Returns the caption of a client's request, as in "client B writes B4".
-pub fn writes(name: &str) -> String {
-    format!("client {} writes {name}", name.chars().next().unwrap_or_default())
 }
 
 /// Marks a group of messages that a cut link has blocked.

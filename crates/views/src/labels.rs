@@ -6,7 +6,6 @@ pub const NAME: &str = "Consensus playground";
 /// The links at the top.
 pub mod top {
     pub const LABEL: &str = "Site";
-    pub const SCENARIOS: &str = "Scenarios";
     pub const SHARE: &str = "Share";
 }
 
@@ -18,14 +17,8 @@ pub mod act {
     pub const SLOW: &str = "Slow down";
     pub const PAUSE: &str = "Pause";
     pub const ISOLATE: &str = "Cut off";
-    pub const WRITE: &str = "Write to";
     pub const LABEL: &str = "What is happening";
     pub const IN_FULL: &str = "Open in full";
-
-    /// Returns the prompt to pick the node to which `action` applies.
-    pub fn choose(action: &str) -> String {
-        format!("{action} which node? Click it.")
-    }
 }
 
 /// The errors and labels of a playground that is embedded in another site's page.
@@ -106,16 +99,6 @@ pub const WITHOUT_FAULTS: &str =
 /// The prefix of the rule that a broken variant omits.
 pub const LEFT_OUT: &str = "This variant skips a rule. The correct rule is: ";
 
-/// Returns the notice that the property `name` is violated.
-pub fn broken(name: &str) -> String {
-    format!("Violated: {name}")
-}
-
-/// Returns the notice that the run is stalled because of `cause`.
-pub fn stalled(cause: &str) -> String {
-    format!("No progress: {cause}.")
-}
-
 /// Shown when an intervention has no effect because the run has ended.
 pub const ENDED: &str = "The run has ended. Step back to change it.";
 /// Shown when the browser cannot read a file.
@@ -130,8 +113,3 @@ pub const AT_END: &str = "The run has ended. Step back to see it again.";
 pub const AT_REST: &str = "Nothing more happens by itself. Step back to see it again.";
 /// Shown on stepping back at the start of the run.
 pub const AT_START: &str = "This is the start of the run.";
-
-/// Returns the notice that a shared link has been opened at the given event.
-pub fn opened(event: u32) -> String {
-    format!("Opened the linked run after {event} events.")
-}

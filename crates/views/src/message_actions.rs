@@ -6,4 +6,4 @@ pub const RELEASE: &str = "Release it";
 pub const DELAY: &str = "Delay it by 100 ms";
 pub const DUPLICATE: &str = "Send it twice";
 pub const DROP: &str = "Drop it";
-pub const TAKE_OVER: &str = "Deliver all messages by hand";
+pub(crate) const TAKE_OVER: &str = "Deliver all messages by hand";

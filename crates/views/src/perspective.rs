@@ -76,7 +76,7 @@ impl<'a> Perspective<'a> {
     }
 
     /// Returns the age of what is known about `node` at the moment `shown`, µs.
-    pub fn last_seen(&self, node: NodeId, shown: u64) -> LastSeen {
+    pub(crate) fn last_seen(&self, node: NodeId, shown: u64) -> LastSeen {
         match self.viewer {
             Some((viewer, _)) if viewer != node => match self.at(node) {
                 Some(world) => LastSeen::Ago(shown.saturating_sub(world.now()) / 1000),

@@ -66,7 +66,7 @@ pub fn wrap(text: &str, size: f64, is_bold: bool, max_width: f64) -> Option<Vec<
 }
 
 /// Returns the width of the widest line.
-pub fn widest(lines: &[String], size: f64, is_bold: bool) -> f64 {
+fn widest(lines: &[String], size: f64, is_bold: bool) -> f64 {
     lines.iter().map(|line| width(line, size, is_bold)).fold(0.0, f64::max)
 }
 

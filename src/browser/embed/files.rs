@@ -9,7 +9,7 @@ use consensus_simulation::input;
 use consensus_simulation::scenario::{bounds, json};
 
 /// Opens a file that the host page has passed to this iframe. An embedded run starts paused.
-pub fn open_embedded_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
+pub(super) fn open_embedded_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
     input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
     let text = input::text(bytes)?;
     let scenario_fields = ["protocol", "nodes", "script"];

@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 /// Records the current screen as the iframe's item. List pages are not items, because they only link to other
 /// screens.
-pub fn pin_embedded_item(cx: &AppContext) {
+pub(crate) fn pin_embedded_item(cx: &AppContext) {
     let state = cx.get::<ScreenState>();
     let item = match (&state.screen, state.screen.destination()) {
         (Screen::Run, _) => {
@@ -37,7 +37,7 @@ pub fn pin_embedded_item(cx: &AppContext) {
 }
 
 /// Returns the label of the button that returns to the item, if the user has changed its run or opened another.
-pub fn return_label(state: &ScreenState, run: &Run) -> Option<&'static str> {
+pub(crate) fn return_label(state: &ScreenState, run: &Run) -> Option<&'static str> {
     match (&state.screen, state.item.as_ref()?) {
         (Screen::Run, PinnedContent::Run(recording, _)) if !run.has_run_of(recording) => Some(words::BACK_TO_ITEM),
         (Screen::Run, PinnedContent::Challenge(_)) => Some(words::BACK_TO_ITEM),
@@ -47,7 +47,7 @@ pub fn return_label(state: &ScreenState, run: &Run) -> Option<&'static str> {
 }
 
 /// Resets the iframe to the initial state of its item.
-pub fn return_to_item(cx: &AppContext) {
+pub(crate) fn return_to_item(cx: &AppContext) {
     match cx.get::<ScreenState>().item.clone() {
         Some(PinnedContent::Run(recording, layout)) => report_error(cx, reopen_run(cx, &recording, layout)),
         Some(PinnedContent::Challenge(challenge)) => open_challenge(cx, challenge),

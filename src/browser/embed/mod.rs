@@ -1,5 +1,5 @@
 //! Control of the playground by a page that embeds it.
 
 mod files;
-pub mod host;
-pub mod item;
+pub(super) mod host;
+pub(super) mod item;

@@ -88,13 +88,13 @@ impl Inputs {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct CheckProps {
+pub(crate) struct CheckProps {
     pub scenario: Rc<Scenario>,
 }
 
 /// Renders the inputs for the bounds, the results, and the buttons that start and stop a search.
 #[component]
-pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
+pub(crate) fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     let cx = use_app_context();
     let state = use_store_value::<ScreenState>();
     let timeouts = CheckRequest::usual_timeouts(scenario).into();

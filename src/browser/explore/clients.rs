@@ -31,7 +31,7 @@ const OPERATION_WIDTH: f64 = 110.0;
 const MIN_OPERATIONS: f64 = 3.0;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ClientsProps {
+pub(crate) struct ClientsProps {
     /// The simulated time being shown, in microseconds.
     pub now: u64,
     /// The history that is open instead of the run.
@@ -45,7 +45,7 @@ pub struct ClientsProps {
 
 /// Renders the verdict, the controls for opening a history file, and the timeline.
 #[component]
-pub fn Clients(ClientsProps { now, opened, file, notice }: &ClientsProps) -> Html {
+pub(crate) fn Clients(ClientsProps { now, opened, file, notice }: &ClientsProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let container = use_node_ref();

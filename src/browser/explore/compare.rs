@@ -60,7 +60,7 @@ const BIN_US: u64 = 200_000;
 const SECOND_US: u64 = 1_000_000;
 
 /// Renders a comparison of runs. Uses the default fault unless `fault` is available for this `kind`.
-pub fn screen(cx: &AppContext, run: &Run, kind: Kind, fault: Option<FaultChoice>) -> Html {
+pub(crate) fn screen(cx: &AppContext, run: &Run, kind: Kind, fault: Option<FaultChoice>) -> Html {
     let offered = FaultChoice::offered(&run.session().recording(), kind);
     let fault = fault.filter(|fault| offered.contains(fault)).unwrap_or(offered[0]);
     let fault_tab = |choice: FaultChoice| {
@@ -79,7 +79,7 @@ pub fn screen(cx: &AppContext, run: &Run, kind: Kind, fault: Option<FaultChoice>
 }
 
 /// Renders a `chart` of all protocols, which does not depend on the faults of the run.
-pub fn chart(cx: &AppContext, run: &Run, pane: Pane, chart: Html) -> Html {
+pub(crate) fn chart(cx: &AppContext, run: &Run, pane: Pane, chart: Html) -> Html {
     html! {
         <section class="compare">
             { comparison_tabs(cx, run, pane, None) }{ chart }{ back_button(cx) }

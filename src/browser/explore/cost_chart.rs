@@ -20,7 +20,7 @@ type Row = (&'static AnyProtocol, Option<[u32; METRICS]>);
 
 /// Measures the protocols between frames at the current run's cluster size, and renders the results so far.
 #[component]
-pub fn CostChart() -> Html {
+pub(crate) fn CostChart() -> Html {
     let cx = use_app_context();
     let run = use_run();
     let render = use_force_update();

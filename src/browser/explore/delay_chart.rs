@@ -36,7 +36,7 @@ const MARKERS: [&str; 7] = [
 ];
 
 #[component]
-pub fn DelayChart() -> Html {
+pub(crate) fn DelayChart() -> Html {
     let cx = &use_app_context();
     let render = use_force_update();
     let playback = Playback::of(cx);

@@ -10,7 +10,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct HistoryCheckProps {
+pub(super) struct HistoryCheckProps {
     /// The text of the file, with its options.
     pub text: Rc<str>,
     /// Receives the verdict or an error message, or `None` if the user cancels.
@@ -28,7 +28,7 @@ enum Phase {
 
 /// Runs the check while mounted, and renders a progress bar with a Cancel button.
 #[component]
-pub fn HistoryCheck(HistoryCheckProps { text, done }: &HistoryCheckProps) -> Html {
+pub(super) fn HistoryCheck(HistoryCheckProps { text, done }: &HistoryCheckProps) -> Html {
     let phase = use_state_eq(|| Phase::Reading);
     use_effect_with(text.clone(), {
         let (phase, done) = (phase.setter(), done.clone());
@@ -63,14 +63,14 @@ pub fn HistoryCheck(HistoryCheckProps { text, done }: &HistoryCheckProps) -> Htm
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct HistoryOptionsProps {
+pub(super) struct HistoryOptionsProps {
     /// Receives the options with which to check the file again.
     pub change: Callback<Options>,
 }
 
 /// Renders the form for assumptions that a history file leaves open: the initial value and the order of its entries.
 #[component]
-pub fn HistoryOptions(HistoryOptionsProps { change }: &HistoryOptionsProps) -> Html {
+pub(super) fn HistoryOptions(HistoryOptionsProps { change }: &HistoryOptionsProps) -> Html {
     let initial = use_state(String::new);
     let order = use_node_ref();
     let onsubmit = {

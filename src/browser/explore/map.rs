@@ -28,7 +28,7 @@ const TOP_MARGIN: f64 = 3.0;
 const FORK_PATH: &str = "l20-14m-20 14l20 3";
 
 /// Renders the screen. `crash` selects whether one node crashes in each run.
-pub fn page(cx: &AppContext, crash: bool) -> Html {
+pub(crate) fn page(cx: &AppContext, crash: bool) -> Html {
     let crash_button = |(with_crash, name): (bool, &'static str)| {
         html! {
             <button type="button" class="tool" aria-pressed={(with_crash == crash).to_string()}
@@ -170,13 +170,13 @@ fn button(cx: &AppContext, square: Square, outcome: Option<&Outcome>) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct TheoremProps {
+pub(crate) struct TheoremProps {
     pub square: Square,
 }
 
 /// Renders a square's dialog: the theorem and, for each protocol, the results of all seeds and an example to watch.
 #[component]
-pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
+pub(crate) fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
     let cx = use_app_context();
     let runs = use_mut_ref(|| square.all_runs());
     let update = use_force_update();

@@ -50,7 +50,7 @@ impl Shown {
 
 /// Renders the audit of the user's log, or of an example until the user opens one.
 #[component]
-pub fn MessageLog() -> Html {
+pub(crate) fn MessageLog() -> Html {
     let shown = use_state(|| match CACHED_LOG.with_borrow(Clone::clone) {
         Some(log) => Shown::Log(log),
         None => Opened::example().map_or_else(|error| Shown::Error(error.into()), |log| Shown::Log(Rc::new(log))),

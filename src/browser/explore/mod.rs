@@ -1,13 +1,13 @@
 //! The scenarios, the map, Compare, the model checker, and imported histories and message logs.
 
-pub mod check;
-pub mod clients;
-pub mod compare;
-pub mod cost_chart;
-pub mod delay_chart;
+pub(super) mod check;
+pub(super) mod clients;
+pub(super) mod compare;
+pub(super) mod cost_chart;
+pub(super) mod delay_chart;
 mod history_check;
-pub mod map;
-pub mod message_log;
+pub(super) mod map;
+pub(super) mod message_log;
 mod rounds;
-pub mod scenarios;
+pub(super) mod scenarios;
 mod thumbnail;

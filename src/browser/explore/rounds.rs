@@ -5,7 +5,7 @@ use consensus_presentation::check::words;
 use yew::prelude::*;
 
 /// Renders the table: a row for each round, and one for undecided runs.
-pub fn table(rounds: &Rounds) -> Html {
+pub(super) fn table(rounds: &Rounds) -> Html {
     let counts = rounds.decided.iter().chain([&rounds.undecided]).flatten();
     let max_count = counts.copied().max().unwrap_or(0).max(1);
     let row = |name: String, counts: &[u32; 2]| {

@@ -19,13 +19,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct ScenariosProps {
+pub(crate) struct ScenariosProps {
     pub filter: Filter,
 }
 
 /// Renders the featured scenarios with thumbnails or, if a filter is set, a list of all that match.
 #[component]
-pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
+pub(crate) fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
     let cx = use_app_context();
     let show_all = use_state_eq(|| false);
     let toggle = cx.on_with(show_all.clone(), |_, show_all| show_all.set(!*show_all));

@@ -24,7 +24,7 @@ const BADGE_WIDTH: f64 = 34.0;
 const BADGE_CENTRE_X: f64 = WIDTH - 16.0;
 
 /// Renders the thumbnail, or an empty placeholder while it is still being computed.
-pub fn thumbnail(picture: Option<&Thumbnail>) -> Html {
+pub(super) fn thumbnail(picture: Option<&Thumbnail>) -> Html {
     html! {
         <svg class="thumbnail" width={WIDTH.to_string()} height={HEIGHT.to_string()}
             viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">

@@ -5,11 +5,11 @@ use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::prelude::*;
 
 /// An options object with no unknown keys. Ignoring a misspelt option could silently change a grade or a verdict.
-pub struct Options(JsValue);
+pub(super) struct Options(JsValue);
 
 impl Options {
     /// Wraps `options`, and rejects any key that is not in `known`. `function` names the caller in the error message.
-    pub fn new(function: &str, options: Option<JsValue>, known: &[&str]) -> Result<Options, JsError> {
+    pub(super) fn new(function: &str, options: Option<JsValue>, known: &[&str]) -> Result<Options, JsError> {
         let options = Options(options.unwrap_or_default());
         if options.0.is_undefined() {
             return Ok(options);
@@ -23,12 +23,12 @@ impl Options {
     }
 
     /// Returns an option of any type, or `undefined`.
-    pub fn get(&self, name: &str) -> JsValue {
+    pub(super) fn get(&self, name: &str) -> JsValue {
         Reflect::get(&self.0, &name.into()).unwrap_or_default()
     }
 
     /// Returns a string option, or `None` if it is not set.
-    pub fn string(&self, name: &str) -> Result<Option<String>, JsError> {
+    pub(super) fn string(&self, name: &str) -> Result<Option<String>, JsError> {
         let value = self.get(name);
         if value.is_undefined() {
             return Ok(None);
@@ -37,7 +37,7 @@ impl Options {
     }
 
     /// Returns a closure that calls the option `progress` with `(done, total)`, or does nothing if it is not set.
-    pub fn progress(&self) -> Result<impl Fn(usize, usize) + use<>, JsError> {
+    pub(super) fn progress(&self) -> Result<impl Fn(usize, usize) + use<>, JsError> {
         let callback = match self.get("progress").dyn_into::<Function>() {
             Ok(callback) => Some(callback),
             Err(value) if value.is_undefined() => None,
@@ -51,7 +51,7 @@ impl Options {
     }
 
     /// Returns an option that names columns: a heading, a number, or an array of those.
-    pub fn columns(&self, name: &str) -> Result<Vec<String>, JsError> {
+    pub(super) fn columns(&self, name: &str) -> Result<Vec<String>, JsError> {
         let values = match self.get(name).dyn_into::<Array>() {
             Ok(values) => values.to_vec(),
             Err(value) if value.is_undefined() => Vec::new(),

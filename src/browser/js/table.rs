@@ -19,7 +19,7 @@ fn option_name(role: Role) -> String {
 
 /// Returns a table's bytes without decoding them, because the reader reports the encoding that it guesses, and a
 /// worksheet must keep its line endings. Fails with the message `type_error` if the value is neither text nor bytes.
-pub fn bytes(table: &JsValue, type_error: &str) -> Result<Vec<u8>, JsError> {
+pub(super) fn bytes(table: &JsValue, type_error: &str) -> Result<Vec<u8>, JsError> {
     if is_binary(table) {
         return Ok(Uint8Array::new(table).to_vec());
     }
@@ -27,7 +27,7 @@ pub fn bytes(table: &JsValue, type_error: &str) -> Result<Vec<u8>, JsError> {
 }
 
 /// Parses a table, using the columns that the options select.
-pub fn read(bytes: &[u8], options: &Options) -> Result<Table, JsError> {
+pub(super) fn read(bytes: &[u8], options: &Options) -> Result<Table, JsError> {
     let chosen = Role::ALL.iter().map(|role| options.columns(&option_name(*role))).collect::<Result<Vec<_>, _>>()?;
     if chosen[Role::Id as usize].len() > 1 {
         return Err(JsError::new("the option idColumn must name one column"));
@@ -37,7 +37,7 @@ pub fn read(bytes: &[u8], options: &Options) -> Result<Table, JsError> {
 
 /// Reads a table of submitted programs. Programming exercises are not personalized by student ID, so only the answer
 /// column must be unambiguous.
-pub fn read_programs(table: &JsValue, options: &Options) -> Result<Table, JsError> {
+pub(super) fn read_programs(table: &JsValue, options: &Options) -> Result<Table, JsError> {
     let table = read(&bytes(table, "readSubmissions expects the text or the bytes of a table")?, options)?;
     match columns::question(&table) {
         Some(question @ (Role::Answer, _)) => Err(ambiguous_column_error(question)),
@@ -46,7 +46,11 @@ pub fn read_programs(table: &JsValue, options: &Options) -> Result<Table, JsErro
 }
 
 /// Returns the worksheet and the points for a correct answer, if the option `worksheet` is set.
-pub fn worksheet(bytes: &[u8], table: &Table, options: &Options) -> Result<Option<(Worksheet, Points)>, JsError> {
+pub(super) fn worksheet(
+    bytes: &[u8],
+    table: &Table,
+    options: &Options,
+) -> Result<Option<(Worksheet, Points)>, JsError> {
     let points_text = points_option(options);
     if !options.get("worksheet").is_truthy() {
         if points_text.is_some() {
@@ -74,7 +78,7 @@ fn points_option(options: &Options) -> Option<String> {
 
 /// Reads the options that say which flagged answers, such as late ones, get points, and whether existing grades are
 /// replaced.
-pub fn policy(options: &Options) -> Result<Policy, JsError> {
+pub(super) fn policy(options: &Options) -> Result<Policy, JsError> {
     let accepted =
         options.columns("accept").map_err(|_| JsError::new("the option accept must be an array of strings"))?;
     let policy = Policy::read(&accepted, options.get("regrade").is_truthy()).map_err(js_error)?;
@@ -85,7 +89,7 @@ pub fn policy(options: &Options) -> Result<Policy, JsError> {
 }
 
 /// Reads the list of students in the option `classList`, if it is set.
-pub fn class_list(options: &Options) -> Result<Option<ClassList>, JsError> {
+pub(super) fn class_list(options: &Options) -> Result<Option<ClassList>, JsError> {
     let file = options.get("classList");
     let id_columns = options.columns("idColumn")?;
     if file.is_undefined() && id_columns.is_empty() {
@@ -100,6 +104,6 @@ pub fn class_list(options: &Options) -> Result<Option<ClassList>, JsError> {
 }
 
 /// Returns the error that asks the caller to choose a column.
-pub fn ambiguous_column_error((role, question): (Role, String)) -> JsError {
+pub(super) fn ambiguous_column_error((role, question): (Role, String)) -> JsError {
     js_error(format!("{question}; choose with the option {}", option_name(role)))
 }

@@ -42,7 +42,7 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ChallengeProps {
+pub(crate) struct ChallengeProps {
     pub attempt: Attempt,
     pub tool: Option<Tool>,
 
@@ -53,7 +53,7 @@ pub struct ChallengeProps {
 
 /// Renders the header for the current state of the attempt.
 #[component]
-pub fn Challenge(props: &ChallengeProps) -> Html {
+pub(crate) fn Challenge(props: &ChallengeProps) -> Html {
     let run = use_run();
     let library = use_store_value::<CourseState>();
     let storage_revision = use_storage();

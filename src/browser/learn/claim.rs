@@ -13,7 +13,11 @@ use yew::prelude::*;
 
 /// Starts checking the claim that `challenge` is impossible. `progress` receives the number of states visited so far.
 /// Dropping the checker cancels the search. If no search is needed or possible, calls `done` and returns `None`.
-pub fn judge_claim(challenge: &Challenge, progress: Callback<u64>, done: Callback<ClaimVerdict>) -> Option<Checker> {
+pub(crate) fn judge_claim(
+    challenge: &Challenge,
+    progress: Callback<u64>,
+    done: Callback<ClaimVerdict>,
+) -> Option<Checker> {
     let claim = match Claim::of(challenge) {
         Ok(Some(claim)) => claim,
         Ok(None) => {
@@ -36,13 +40,13 @@ pub fn judge_claim(challenge: &Challenge, progress: Callback<u64>, done: Callbac
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ExaminationProps {
+pub(crate) struct ExaminationProps {
     pub attempt: Attempt,
 }
 
 /// Runs the search while `attempt.claimed` is set, and renders its progress.
 #[component]
-pub fn Examination(ExaminationProps { attempt }: &ExaminationProps) -> Html {
+pub(crate) fn Examination(ExaminationProps { attempt }: &ExaminationProps) -> Html {
     let cx = use_app_context();
     let state_count = use_state_eq(|| 0);
     let bounds_text = use_state_eq(String::new);

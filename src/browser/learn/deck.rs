@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 /// Returns the `lang` attributes of the headline's title and text. Each is the deck's language if the slide's author
 /// wrote that part, and `None` if the page generated it.
-pub fn languages(state: &ScreenState, player: &Player) -> [Option<String>; 2] {
+pub(crate) fn languages(state: &ScreenState, player: &Player) -> [Option<String>; 2] {
     let Screen::Slide(location) = &state.screen else { return [None, None] };
     let title_is_authored = location.shown().caption().is_some();
     let text_is_authored = shows_own_words(player);
@@ -23,12 +23,12 @@ pub fn languages(state: &ScreenState, player: &Player) -> [Option<String>; 2] {
         .map(|is_authored| if is_authored { location.deck.language.clone() } else { None })
 }
 
-pub fn slide_title(state: &ScreenState) -> Option<&str> {
+pub(crate) fn slide_title(state: &ScreenState) -> Option<&str> {
     if let Screen::Slide(location) = &state.screen { location.shown().title() } else { None }
 }
 
 /// Returns the run's headline, under the slide's title if there is one.
-pub fn headline(run: &Run, state: &ScreenState) -> Rc<Headline> {
+pub(crate) fn headline(run: &Run, state: &ScreenState) -> Rc<Headline> {
     let run_headline = &run.view.headline;
     match slide_title(state) {
         Some(title) => Rc::new(under_title(title, run_headline, run)),
@@ -37,7 +37,12 @@ pub fn headline(run: &Run, state: &ScreenState) -> Rc<Headline> {
 }
 
 /// Renders the navigation bar: the deck's title, the slide number, and the Previous, Next and Close buttons.
-pub fn navigation_bar(cx: &AppContext, state: &ScreenState, library: &CourseState, location: &SlideLocation) -> Html {
+pub(crate) fn navigation_bar(
+    cx: &AppContext,
+    state: &ScreenState,
+    library: &CourseState,
+    location: &SlideLocation,
+) -> Html {
     let slide_button = |label: &'static str, symbol: &'static str, target: Option<SlideLocation>| {
         let disabled = target.is_none();
         let onclick = cx.on_with(target, |cx, target| {
@@ -78,7 +83,7 @@ pub fn navigation_bar(cx: &AppContext, state: &ScreenState, library: &CourseStat
 }
 
 /// Renders the placeholder for a deck that is still loading, or the `reason` why it failed to load.
-pub fn placeholder(cx: &AppContext, reason: Option<&String>) -> Html {
+pub(crate) fn placeholder(cx: &AppContext, reason: Option<&String>) -> Html {
     match reason {
         None => html! { <h1>{ words::LOADING }</h1> },
         Some(message) => html! {
@@ -92,7 +97,7 @@ pub fn placeholder(cx: &AppContext, reason: Option<&String>) -> Html {
 }
 
 /// Renders the button that opens a deck.
-pub fn open_button(cx: &AppContext, deck: &Rc<Deck>) -> Html {
+pub(crate) fn open_button(cx: &AppContext, deck: &Rc<Deck>) -> Html {
     html! {
         <p><button type="button" class="link opens-deck" onclick={cx.on_with(deck.clone(), open_deck)}>
             { words::open(&deck.title) }

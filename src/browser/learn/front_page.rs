@@ -25,7 +25,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the course's title, the learner's progress, and a section for each kind of item.
-pub fn page(cx: &AppContext, library: &CourseState, course: &Course) -> Html {
+pub(crate) fn page(cx: &AppContext, library: &CourseState, course: &Course) -> Html {
     let record = learner::record_for(course.all_lessons());
     let lessons_done = course.all_lessons().map(|lesson| record.has_finished_lesson(&lesson.id));
     let challenges_done =
@@ -66,7 +66,7 @@ pub fn page(cx: &AppContext, library: &CourseState, course: &Course) -> Html {
 }
 
 /// Renders the banner for leaving the course: back to the editor from a preview, or Close for a course from a file.
-pub fn exit_banner(cx: &AppContext) -> Html {
+pub(crate) fn exit_banner(cx: &AppContext) -> Html {
     let Some(opened) = courses::stored_course() else { return html! {} };
     html! {
         <p class="opened-course">

@@ -10,14 +10,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct AllTermsProps {
+pub(crate) struct AllTermsProps {
     /// The ID of the entry to scroll to.
     pub term: String,
     pub course: Option<Rc<Course>>,
 }
 
 #[component]
-pub fn AllTerms(AllTermsProps { term, course }: &AllTermsProps) -> Html {
+pub(crate) fn AllTerms(AllTermsProps { term, course }: &AllTermsProps) -> Html {
     let query = use_state(String::new);
     // Scroll again once the course has loaded, because the added lesson links shift the entries.
     use_effect_with((glossary::find(term), course.is_some()), |(entry, _)| {

@@ -27,7 +27,7 @@ enum CheckKey {
 
 /// Feedback on the learner's current attempt.
 #[derive(Clone, Default, PartialEq)]
-pub struct Notes {
+pub(crate) struct Notes {
     /// Why the attempt can no longer succeed, if that is certain.
     pub dead_end: Option<String>,
     /// Why a node rejected the message that the learner has just delivered.
@@ -54,12 +54,12 @@ pub fn use_notes(run: &Run, activity: Option<&Activity>, view: &View) -> Notes {
 }
 
 /// Renders the reason why a node rejected the last message, if it did.
-pub fn rejection(notes: &Notes) -> Html {
+pub(crate) fn rejection(notes: &Notes) -> Html {
     html! { <div>{ for notes.rejection.iter().map(|reason| html! { <p class="refusal">{ reason }</p> }) }</div> }
 }
 
 /// Renders the hints revealed so far.
-pub fn hints(activity: &Activity, lang: Option<String>) -> Html {
+pub(crate) fn hints(activity: &Activity, lang: Option<String>) -> Html {
     let items =
         activity.hints().iter().map(|hint| html! { <li lang={lang.clone()}><Explained text={hint.clone()} /></li> });
     html! {
@@ -74,7 +74,7 @@ pub fn hints(activity: &Activity, lang: Option<String>) -> Html {
 }
 
 /// Renders the button that reveals the next hint or, after the last hint, the solution.
-pub fn next_help_button(cx: &AppContext, activity: &Activity) -> Html {
+pub(crate) fn next_help_button(cx: &AppContext, activity: &Activity) -> Html {
     let Some(offer) = activity.offer() else { return html! {} };
     let label = match offer {
         Offer::FirstHint => words::HINT,
@@ -87,14 +87,14 @@ pub fn next_help_button(cx: &AppContext, activity: &Activity) -> Html {
 
 /// How prominent a button is.
 #[derive(Clone, Copy)]
-pub enum Emphasis {
+pub(crate) enum Emphasis {
     /// The main action on the screen.
     Primary,
     Secondary,
 }
 
 /// Renders a button that restarts the attempt. While the learner watches the solution, it is always the main action.
-pub fn restart_button(cx: &AppContext, activity: &Activity, emphasis: Emphasis) -> Html {
+pub(crate) fn restart_button(cx: &AppContext, activity: &Activity, emphasis: Emphasis) -> Html {
     let (class, label) = match emphasis {
         _ if activity.helped().watching => ("button", words::TRY_YOURSELF),
         Emphasis::Primary => ("button", words::TRY_AGAIN),
@@ -106,7 +106,7 @@ pub fn restart_button(cx: &AppContext, activity: &Activity, emphasis: Emphasis) 
 }
 
 /// Renders the steps of the solution that is playing.
-pub fn solution(cx: &AppContext, run: &Run) -> Html {
+pub(crate) fn solution(cx: &AppContext, run: &Run) -> Html {
     let moves = moves(run.session());
     let now = run.world().events();
     let end = run.session().head().events();
@@ -126,7 +126,7 @@ pub fn solution(cx: &AppContext, run: &Run) -> Html {
 }
 
 /// Renders a button that goes to the end of the solution.
-pub fn skip_button(cx: &AppContext) -> Html {
+pub(crate) fn skip_button(cx: &AppContext) -> Html {
     let onclick = cx.on(|cx| Playback::of(cx).change(Player::end));
     html! { <button type="button" class="link" {onclick}>{ words::HURRY }</button> }
 }

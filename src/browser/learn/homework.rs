@@ -28,7 +28,7 @@ use yewdux::use_store_value;
 const ID_STORAGE_KEY: &str = "student";
 
 /// Renders the screen on which a personal challenge asks for the ID.
-pub fn id_screen(cx: &AppContext, library: &CourseState, challenge: &Rc<Challenge>) -> Html {
+pub(crate) fn id_screen(cx: &AppContext, library: &CourseState, challenge: &Rc<Challenge>) -> Html {
     let begin = {
         let (cx, challenge) = (cx.clone(), challenge.clone());
         Callback::from(move |student| begin_as(&cx, challenge.clone(), student))
@@ -38,7 +38,7 @@ pub fn id_screen(cx: &AppContext, library: &CourseState, challenge: &Rc<Challeng
 }
 
 /// Renders a practice set: first the ID form, and then the questions.
-pub fn sheet(cx: &AppContext, library: &CourseState, sheet: &Sheet) -> Html {
+pub(crate) fn sheet(cx: &AppContext, library: &CourseState, sheet: &Sheet) -> Html {
     let lang = library.language_of(&sheet.set.id);
     let (cx, set) = (cx.clone(), sheet.set.clone());
     let content = match sheet.student {
@@ -61,7 +61,7 @@ fn page(title: &str, lang: Option<String>, content: Html) -> Html {
 }
 
 /// Renders the ID of the student for whom `challenge` was generated, if it is personal.
-pub fn owner(cx: &AppContext, challenge: &Challenge) -> Html {
+pub(crate) fn owner(cx: &AppContext, challenge: &Challenge) -> Html {
     id_line(cx, student_of(&challenge.scenario).as_ref())
 }
 

@@ -39,14 +39,14 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
-pub struct LessonProps {
+pub(crate) struct LessonProps {
     pub by_hand: bool,
     pub notes: help::Notes,
 }
 
 /// Renders the header. `by_hand` says whether delivery is manual and messages are waiting.
 #[component]
-pub fn Lesson(LessonProps { by_hand, notes }: &LessonProps) -> Html {
+pub(crate) fn Lesson(LessonProps { by_hand, notes }: &LessonProps) -> Html {
     let cx = &use_app_context();
     let run = &use_run();
     let state = &*use_store_value::<ScreenState>();
@@ -369,6 +369,6 @@ fn solution(progress: &LessonProgress) -> &[Step] {
 }
 
 /// Returns the kinds of action in the solution, which are those that get a button.
-pub fn task_verbs(progress: &LessonProgress) -> Vec<&'static str> {
+pub(crate) fn task_verbs(progress: &LessonProgress) -> Vec<&'static str> {
     solution(progress).iter().map(|step| challenge::verb(&Action::Step(step.verb.clone()))).collect()
 }

@@ -27,7 +27,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the buttons that save the learner's progress and open a file.
-pub fn files(open: Callback<Vec<u8>>) -> Html {
+pub(crate) fn files(open: Callback<Vec<u8>>) -> Html {
     let onclick = |_| save("consensus-progress.json", &learner::record().to_json());
     html! {
         <p class="foot">
@@ -45,7 +45,7 @@ pub fn files(open: Callback<Vec<u8>>) -> Html {
 
 /// Renders the lessons of the built-in course. The first group is the *core path*, recommended for everyone. The other
 /// groups are collapsed until the learner finishes it or starts one of them.
-pub fn lessons(cx: &AppContext, course: &Course) -> Html {
+pub(crate) fn lessons(cx: &AppContext, course: &Course) -> Html {
     let progress = learner::record_for(course.all_lessons());
     let core = core_path(course);
     let mut lists = lesson_lists(cx, course).into_iter();
@@ -160,7 +160,7 @@ pub(super) fn lesson_lists(cx: &AppContext, course: &Course) -> Vec<Html> {
 }
 
 /// Renders the filter menus and the matching challenges, by group.
-pub fn challenges(cx: &AppContext, library: &CourseState, course: &Course, filter: &Filter) -> Html {
+pub(crate) fn challenges(cx: &AppContext, library: &CourseState, course: &Course, filter: &Filter) -> Html {
     let mut groups = course.challenges.clone();
     for (_, challenges) in &mut groups {
         challenges.retain(|challenge| filter.passes(&challenge.scenario, || topics::of_challenge(challenge)));

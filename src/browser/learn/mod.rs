@@ -1,19 +1,19 @@
 //! Lessons, challenges, homework, practice, slides and positions, as a learner sees them.
 
-pub mod actions;
-pub mod challenge;
-pub mod claim;
-pub mod deck;
-pub mod front_page;
-pub mod glossary_page;
-pub mod help;
-pub mod homework;
-pub mod lesson;
-pub mod lessons;
-pub mod plain_slide;
-pub mod position;
-pub mod practice;
-pub mod quiz;
-pub mod snapshot;
-pub mod state;
-pub mod takeaways;
+pub(super) mod actions;
+pub(super) mod challenge;
+pub(super) mod claim;
+pub(super) mod deck;
+pub(super) mod front_page;
+pub(super) mod glossary_page;
+pub(super) mod help;
+pub(super) mod homework;
+pub(super) mod lesson;
+pub(super) mod lessons;
+pub(super) mod plain_slide;
+pub(super) mod position;
+pub(super) mod practice;
+pub(super) mod quiz;
+pub(super) mod snapshot;
+pub(super) mod state;
+pub(super) mod takeaways;

@@ -7,7 +7,7 @@ use consensus_engine::learning::{Definition, PlainSlide};
 use yew::prelude::*;
 
 /// Renders the slide for presenting. Its navigation buttons are in the same location as on a simulation slide.
-pub fn screen(cx: &AppContext, slide: &PlainSlide, lang: Option<String>) -> Html {
+pub(crate) fn screen(cx: &AppContext, slide: &PlainSlide, lang: Option<String>) -> Html {
     html! {
         <>
             <section class="plain-slide" {lang}>
@@ -23,7 +23,7 @@ pub fn screen(cx: &AppContext, slide: &PlainSlide, lang: Option<String>) -> Html
 }
 
 /// Renders the definitions and the table.
-pub fn content(PlainSlide { definitions, table, .. }: &PlainSlide) -> Html {
+pub(crate) fn content(PlainSlide { definitions, table, .. }: &PlainSlide) -> Html {
     let definition = |Definition { term, text }: &Definition| html! { <div><dt>{ term }</dt><dd>{ text }</dd></div> };
     let cell = |text: &String, scope: Option<&'static str>| match scope {
         Some(scope) if !text.is_empty() => html! { <th {scope}>{ text }</th> },

@@ -2,7 +2,7 @@
 
 mod facts;
 
-pub use facts::table;
+pub(crate) use facts::table;
 
 use super::actions::lessons::open_step;
 use super::actions::practice::{open_practice, set_answer, watch_question};
@@ -28,7 +28,7 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 /// Renders the kinds of question with the learner's results, topic by topic.
-pub fn kinds(cx: &AppContext) -> Html {
+pub(crate) fn kinds(cx: &AppContext) -> Html {
     let results = learner::record();
     let kind = |kind: &'static Kind| {
         let cx = cx.clone();
@@ -77,7 +77,7 @@ pub fn kinds(cx: &AppContext) -> Html {
 }
 
 /// Renders the screen with the question of a seed.
-pub fn screen(cx: &AppContext, Drill { kind, seed, lesson }: &Drill) -> Html {
+pub(crate) fn screen(cx: &AppContext, Drill { kind, seed, lesson }: &Drill) -> Html {
     let back = match lesson.clone() {
         Some((lesson, step)) => {
             let onclick = cx.on_with((lesson, step), |cx, (lesson, step)| open_step(cx, lesson, step));
@@ -130,7 +130,7 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ExerciseProps {
+pub(crate) struct ExerciseProps {
     pub kind: &'static Kind,
     pub seed: u64,
     pub posed: Rc<Posed>,
@@ -143,7 +143,7 @@ pub struct ExerciseProps {
 
 /// Renders a question with its choices and, once it is answered, the verdict and explanation.
 #[component]
-pub fn Exercise(ExerciseProps { kind, seed, posed, next, on_answer, on_next }: &ExerciseProps) -> Html {
+pub(crate) fn Exercise(ExerciseProps { kind, seed, posed, next, on_answer, on_next }: &ExerciseProps) -> Html {
     let cx = use_app_context();
     let question = &posed.question;
     let (kind, seed) = (*kind, *seed);

@@ -17,14 +17,14 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
-pub struct TestMeProps {
+pub(crate) struct TestMeProps {
     pub course: Option<Rc<Course>>,
 }
 
 /// Renders the current question, or else the start or result page. An unfinished test resumes at its first unanswered
 /// question.
 #[component]
-pub fn TestMe(TestMeProps { course }: &TestMeProps) -> Html {
+pub(crate) fn TestMe(TestMeProps { course }: &TestMeProps) -> Html {
     let cx = use_app_context();
     let learn = use_store_value::<LearnState>();
     use_storage();

@@ -86,7 +86,7 @@ enum AnswerFields {
 }
 
 /// Returns the current snapshot as JSON. Fails if the run cannot be encoded as a link.
-pub fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
+pub(crate) fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
     let state = cx.get::<ScreenState>();
     let mut route = shown_route(cx)?;
     let lesson = state.lesson();
@@ -123,7 +123,7 @@ pub fn take_snapshot(cx: &AppContext) -> Result<String, ActionError> {
 }
 
 /// Restores a snapshot in an iframe, paused. The iframe must already show the same embedded item.
-pub fn restore_snapshot(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+pub(crate) fn restore_snapshot(cx: &AppContext, text: &str) -> Result<(), ActionError> {
     let snapshot: Snapshot = serde_json::from_str(text).map_err(ActionError::Snapshot)?;
     let (route, _) = Route::parse(&snapshot.address);
     if let Some(planning) = route.run.as_ref().and_then(|link| plan_link(cx, link, |_| {})) {
@@ -184,7 +184,7 @@ fn restore_screen(
 
 /// Applies a snapshot to the screen that was just opened from its URL. Ignores a snapshot that is
 /// malformed, or whose lesson step now has a different scenario.
-pub fn restore_progress(cx: &AppContext, text: &str) {
+pub(crate) fn restore_progress(cx: &AppContext, text: &str) {
     let Ok(snapshot) = serde_json::from_str::<Snapshot>(text) else { return };
     let (route, _) = Route::parse(&snapshot.address);
     let state = cx.get::<ScreenState>();

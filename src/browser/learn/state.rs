@@ -7,7 +7,7 @@ use consensus_teaching::practice::Kind;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Default)]
-pub struct LearnState {
+pub(crate) struct LearnState {
     /// The correct answer to the lesson's question, shown after a wrong answer.
     pub right_answer: Option<RightAnswer>,
     /// The answer to the practice question on the screen.
@@ -27,7 +27,7 @@ pub struct LearnState {
 store!(LearnState, LearnState::default());
 
 #[derive(Clone)]
-pub struct CompletedLesson {
+pub(crate) struct CompletedLesson {
     pub id: String,
     /// Whether the learner had already seen the last page, and has come back for the steps that were left.
     pub was_retried: bool,
@@ -35,7 +35,7 @@ pub struct CompletedLesson {
 
 /// The choices that the learner has selected in a practice question.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub struct PracticeAnswer {
+pub(crate) struct PracticeAnswer {
     kind: String,
     seed: u64,
     /// The indexes of the choices, in ascending order.
@@ -44,7 +44,7 @@ pub struct PracticeAnswer {
 }
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
-pub enum AnswerStatus {
+pub(crate) enum AnswerStatus {
     /// The learner is still selecting.
     Open,
     Counted,
@@ -53,16 +53,16 @@ pub enum AnswerStatus {
 }
 
 impl PracticeAnswer {
-    pub fn new(kind: &Kind, seed: u64, chosen: Vec<usize>, status: AnswerStatus) -> PracticeAnswer {
+    pub(crate) fn new(kind: &Kind, seed: u64, chosen: Vec<usize>, status: AnswerStatus) -> PracticeAnswer {
         PracticeAnswer { kind: kind.id.to_owned(), seed, chosen, status }
     }
 
     /// Returns whether this answers the question with that kind and seed.
-    pub fn is_for(&self, kind: &Kind, seed: u64) -> bool {
+    pub(crate) fn is_for(&self, kind: &Kind, seed: u64) -> bool {
         self.kind == kind.id && self.seed == seed
     }
 
-    pub fn is_submitted(&self) -> bool {
+    pub(crate) fn is_submitted(&self) -> bool {
         self.status != AnswerStatus::Open
     }
 }

@@ -32,7 +32,7 @@ fn takeaways(lesson: &Lesson, lang: Option<String>, link_glossary: bool) -> Html
 }
 
 /// Renders the end of a lesson: its takeaways, after a table of the protocols if it compares some.
-pub fn recap(lesson: &Lesson, lang: Option<String>) -> Html {
+pub(crate) fn recap(lesson: &Lesson, lang: Option<String>) -> Html {
     let rows = subject::comparison(lesson);
     html! {
         <>
@@ -54,7 +54,7 @@ pub fn recap(lesson: &Lesson, lang: Option<String>) -> Html {
 
 /// Renders the summary page. For the built-in course, it initially shows only the core lessons, which fit on one A4
 /// page.
-pub fn page(course: &Course) -> Html {
+pub(crate) fn page(course: &Course) -> Html {
     let lesson = |(number, lesson): (usize, &Rc<Lesson>)| {
         html! {
             if !lesson.remember.is_empty() {

@@ -7,14 +7,14 @@ mod error;
 mod fetching;
 mod items;
 mod saved;
-pub mod store;
+pub(crate) mod store;
 
-pub use error::LoadError;
-pub use fetching::fetch;
-pub use items::{
+pub(crate) use error::LoadError;
+pub(crate) use fetching::fetch;
+pub(crate) use items::{
     find_challenge, find_lesson, find_shipped_lesson, site_has_challenge, site_has_lesson, with_site_edits,
 };
-pub use saved::{
+pub(crate) use saved::{
     OpenedCourse, store_course, store_file, store_sheet, stored_answers, stored_course, stored_file, stored_sheet,
 };
 
@@ -37,17 +37,17 @@ use serde_json::Value;
 use std::rc::Rc;
 
 /// The collection that comes with the playground.
-pub const SHIPPED: &str = "lessons/collection.json";
+pub(crate) const SHIPPED: &str = "lessons/collection.json";
 
 /// The folder of the built-in lecture plans.
 const PLANS: &str = "courses/";
 
 /// The prefix that marks a deck number or an exercise id in a URL as belonging to the current course.
-pub const IN_COURSE: &str = "course:";
+pub(crate) const IN_COURSE: &str = "course:";
 
 /// A collection with all its items loaded.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Course {
+pub(crate) struct Course {
     pub title: String,
     /// The language of the lecturer's own texts, if the collection declares one.
     pub language: Option<String>,
@@ -70,7 +70,7 @@ pub struct Course {
 
 /// A programming exercise of a course.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ListedExercise {
+pub(crate) struct ListedExercise {
     /// The key that identifies the exercise in the workbench (the code editor).
     pub key: String,
     pub title: String,
@@ -81,22 +81,22 @@ pub struct ListedExercise {
 
 impl Course {
     /// Returns all lessons in their order.
-    pub fn all_lessons(&self) -> impl Iterator<Item = &Rc<Lesson>> {
+    pub(crate) fn all_lessons(&self) -> impl Iterator<Item = &Rc<Lesson>> {
         self.lessons.iter().flat_map(|(_, lessons)| lessons)
     }
 
     /// Returns the challenges that the course lists, in order.
-    pub fn listed_challenges(&self) -> impl Iterator<Item = &Rc<Challenge>> {
+    pub(crate) fn listed_challenges(&self) -> impl Iterator<Item = &Rc<Challenge>> {
         self.challenges.iter().flat_map(|(_, challenges)| challenges)
     }
 
     /// Returns the listed challenges, followed by those that only lessons link to.
-    pub fn all_challenges(&self) -> impl Iterator<Item = &Rc<Challenge>> {
+    pub(crate) fn all_challenges(&self) -> impl Iterator<Item = &Rc<Challenge>> {
         self.listed_challenges().chain(&self.linked_challenges)
     }
 
     /// Returns the language of the lesson, the challenge or the practice set with this id, if it is the lecturer's own.
-    pub fn language_of(&self, id: &str) -> Option<String> {
+    pub(crate) fn language_of(&self, id: &str) -> Option<String> {
         let is_listed = self.all_lessons().any(|lesson| lesson.id == id)
             || self.listed_challenges().any(|challenge| challenge.id == id)
             || self.practice.iter().any(|set| set.id == id);
@@ -105,12 +105,12 @@ impl Course {
     }
 
     /// Returns the language of an exercise, if it is the lecturer's own.
-    pub fn language_of_exercise(&self, exercise: &ListedExercise) -> Option<String> {
+    pub(crate) fn language_of_exercise(&self, exercise: &ListedExercise) -> Option<String> {
         if exercise.file.is_some() { self.language.clone() } else { None }
     }
 
     /// Returns the route that resumes the course's only item, or `None` unless there is exactly one item.
-    pub fn only_item_route(&self) -> Option<Route> {
+    pub(crate) fn only_item_route(&self) -> Option<Route> {
         let decks = || self.scenarios.iter().chain(&self.decks);
         let others = self.practice.len() + self.exercises.len() + decks().count();
         if self.all_lessons().count() + self.listed_challenges().count() + others != 1 {
@@ -134,7 +134,7 @@ impl Course {
 }
 
 /// Returns the route of a practice set, with the answers that were last given in this browser.
-pub fn sheet_route(set: &Rc<PracticeSet>) -> Route {
+pub(crate) fn sheet_route(set: &Rc<PracticeSet>) -> Route {
     Route { run: Some(stored_sheet(set).link()), ..Destination::Set(set.id.clone()).into() }
 }
 
@@ -156,17 +156,17 @@ impl ListedExercise {
 }
 
 /// Returns whether the page shows a lecturer's course, which has a front page.
-pub fn is_custom() -> bool {
+pub(crate) fn is_custom() -> bool {
     address::course().is_some() || stored_course().is_some()
 }
 
 /// Returns the address of the collection that the page opens with.
-pub fn site_address() -> String {
+pub(crate) fn site_address() -> String {
     address::course().unwrap_or_else(|| SHIPPED.to_owned())
 }
 
 /// Returns the URL of the built-in lecture plan with this name.
-pub fn plan(name: &str) -> String {
+pub(crate) fn plan(name: &str) -> String {
     format!("{PLANS}{}.json", escape(name))
 }
 
@@ -186,7 +186,7 @@ fn folder_of(address: &str) -> Folder<'_> {
 }
 
 /// Loads the course opened in this tab, or else the one in the URL, or else the shipped one.
-pub async fn load() -> Result<Course, LoadError> {
+pub(crate) async fn load() -> Result<Course, LoadError> {
     if let Some(opened) = stored_course() {
         return read(&opened.text, "").await;
     }
@@ -203,7 +203,7 @@ pub async fn load() -> Result<Course, LoadError> {
 
 /// Loads the shipped course for listing its items, using the copies bundled at build time to need only two requests.
 /// Unlike [`find_lesson`] and [`find_challenge`], it misses any edits that the site's owner has made to the files.
-pub async fn load_shipped() -> Result<Course, LoadError> {
+pub(crate) async fn load_shipped() -> Result<Course, LoadError> {
     let course = read_with_folder(Folder::Copies, &fetch(SHIPPED).await?, SHIPPED).await;
     course.map_err(|error| LoadError::in_file(SHIPPED, error))
 }
@@ -228,25 +228,25 @@ async fn load_hosted(address: String) -> Result<Course, LoadError> {
 }
 
 /// Loads the collection at `address`.
-pub async fn load_from(address: &str) -> Result<Course, LoadError> {
+pub(crate) async fn load_from(address: &str) -> Result<Course, LoadError> {
     read(&fetch(address).await?, address).await.map_err(|error| LoadError::in_file(address, error))
 }
 
 /// Returns the JSON of the collection at `address`, with the lecturer's own files inlined.
-pub async fn fetch_inlined(address: &str) -> Result<String, LoadError> {
+pub(crate) async fn fetch_inlined(address: &str) -> Result<String, LoadError> {
     let mut file = json::parse(fetch(address).await?.as_bytes())?;
     gather(&mut file, folder_of(address), Shipped::Keep).await?;
     Ok(file.to_string())
 }
 
 /// Reads a local file that is to be handed out to students, and fetches the shipped files that it refers to.
-pub async fn source(text: &str) -> Result<Source, LoadError> {
+pub(crate) async fn source(text: &str) -> Result<Source, LoadError> {
     let found = Fetched::for_collection(&json::parse(text.as_bytes())?, Folder::Shipped).await?;
     found.read(|find| Source::find(text, find))
 }
 
 /// Parses a collection and loads the files that it refers to. `source` is its URL, or empty for a local file.
-pub async fn read(text: &str, source: &str) -> Result<Course, LoadError> {
+pub(crate) async fn read(text: &str, source: &str) -> Result<Course, LoadError> {
     read_with_folder(folder_of(source), text, source).await
 }
 
@@ -352,13 +352,13 @@ async fn prefetch_workbench(exercises: Vec<ListedExercise>) {
 }
 
 /// Returns the file of the course's own exercise with this key, or `None` if there is no such exercise.
-pub async fn exercise(key: &str) -> Result<Option<String>, LoadError> {
+pub(crate) async fn exercise(key: &str) -> Result<Option<String>, LoadError> {
     let found = load().await?.exercises.into_iter().find(|exercise| exercise.key == key);
     Ok(found.and_then(|exercise| exercise.file))
 }
 
 /// Loads a deck of the course, or that of the collection at `address`.
-pub async fn load_deck(address: &str) -> Result<Rc<Deck>, LoadError> {
+pub(crate) async fn load_deck(address: &str) -> Result<Rc<Deck>, LoadError> {
     if address.starts_with(IN_COURSE) {
         let Course { scenarios, decks, .. } = load().await?;
         let found = scenarios.into_iter().chain(decks).find(|deck| deck.source == address);
@@ -383,7 +383,7 @@ async fn read_as_single_deck(text: &str, address: &str) -> Result<Rc<Deck>, Load
 
 /// Reads the top-level scenarios of a collection as a deck, loading the files that they refer to. `source` is the
 /// collection's URL, or empty for a local file.
-pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>>, LoadError> {
+pub(crate) async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>>, LoadError> {
     let Some(learning::Deck { title, entries }) = learning::Deck::from_json(collection)? else { return Ok(None) };
     let folder = directory(source);
     let mut slides = Vec::new();

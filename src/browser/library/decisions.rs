@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 /// A lecturer's decisions on one table.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Decisions {
+pub(crate) struct Decisions {
     /// The points for a correct answer, as typed. `None` until the lecturer changes them.
     pub points: Option<String>,
     /// The value of the deadline's field, which is empty if there is no deadline.
@@ -23,10 +23,10 @@ pub struct Decisions {
 
 /// Identifies a table, marked against one assignment with one choice of its answer column.
 #[derive(Clone, Copy, PartialEq)]
-pub struct TableKey(u64);
+pub(crate) struct TableKey(u64);
 
 impl TableKey {
-    pub fn new(file: &[u8], assignment: &Assignment, marks: &[Mark]) -> TableKey {
+    pub(crate) fn new(file: &[u8], assignment: &Assignment, marks: &[Mark]) -> TableKey {
         let links: Vec<_> = marks.iter().map(|mark| &mark.link).collect();
         TableKey(fingerprint::of(&(file, assignment.title(), links)))
     }
@@ -35,12 +35,12 @@ impl TableKey {
         format!("decisions {:x}", self.0)
     }
 
-    pub fn read(self) -> Decisions {
+    pub(crate) fn read(self) -> Decisions {
         storage::read(&self.storage_key()).and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
     }
 
     /// Applies `change` to the stored decisions.
-    pub fn update(self, change: impl FnOnce(&mut Decisions)) {
+    pub(crate) fn update(self, change: impl FnOnce(&mut Decisions)) {
         let mut decisions = self.read();
         change(&mut decisions);
         storage::write(&self.storage_key(), &serde_json::to_string(&decisions).unwrap_or_default());
@@ -60,12 +60,12 @@ mod stored_policy {
         rows: Vec<(usize, bool)>,
     }
 
-    pub fn serialize<S: Serializer>(policy: &Policy, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(super) fn serialize<S: Serializer>(policy: &Policy, serializer: S) -> Result<S::Ok, S::Error> {
         let accepted = policy.accepted.iter().map(|flag| flag.name().to_owned()).collect();
         Fields { accepted, regrade: policy.regrade, rows: policy.decisions.clone() }.serialize(serializer)
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Policy, D::Error> {
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Policy, D::Error> {
         let Fields { accepted, regrade, rows } = Fields::deserialize(deserializer)?;
         let mut policy = Policy::read(&accepted, regrade).map_err(D::Error::custom)?;
         policy.decisions = rows;

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// The ID of a draft. IDs are never reused.
-pub type Key = u32;
+pub(crate) type Key = u32;
 
 /// The name of the index's storage entry, and the prefix of all other entries.
 const INDEX: &str = "made";
@@ -59,46 +59,46 @@ fn read_drafts(keys: Vec<Key>) -> Vec<(Key, Draft)> {
 }
 
 /// Returns the active drafts, most recently changed first.
-pub fn all() -> Vec<(Key, Draft)> {
+pub(crate) fn all() -> Vec<(Key, Draft)> {
     read_drafts(index().kept)
 }
 
 /// Returns the removed drafts that can still be restored.
-pub fn removed() -> Vec<(Key, Draft)> {
+pub(crate) fn removed() -> Vec<(Key, Draft)> {
     read_drafts(index().removed)
 }
 
 /// Returns the key of the most recently changed draft of this kind.
-pub fn latest(kind: Kind) -> Option<Key> {
+pub(crate) fn latest(kind: Kind) -> Option<Key> {
     index().kept.into_iter().find(|key| read(*key).is_some_and(|draft| draft.kind == kind))
 }
 
-pub fn read(key: Key) -> Option<Draft> {
+pub(crate) fn read(key: Key) -> Option<Draft> {
     load(&draft_name(key))
 }
 
 /// Returns the undo history of a draft.
-pub fn history(key: Key) -> History {
+pub(crate) fn history(key: Key) -> History {
     load(&history_name(key)).unwrap_or_default()
 }
 
 /// Returns the version of a draft that was last given to students. Undo never changes it, because they already have it.
-pub fn handed_out(key: Key) -> Option<Draft> {
+pub(crate) fn handed_out(key: Key) -> Option<Draft> {
     load(&handed_out_name(key))
 }
 
 /// Records `draft` as the version that students were given.
-pub fn hand_out(key: Key, draft: &Draft) {
+pub(crate) fn hand_out(key: Key, draft: &Draft) {
     store(&handed_out_name(key), &Draft::new(draft.kind, draft.file.clone()));
 }
 
 /// Returns how long the browser keeps a draft.
-pub fn durability(key: Key) -> Durability {
+pub(crate) fn durability(key: Key) -> Durability {
     storage::durability(INDEX).min(storage::durability(&draft_name(key)))
 }
 
 /// Stores `draft` and returns its key. If an active draft has the same content, reuses that draft instead.
-pub fn add_or_reuse(draft: Draft) -> Key {
+pub(crate) fn add_or_reuse(draft: Draft) -> Key {
     let duplicate = all().into_iter().find(|(_, stored)| stored.file == draft.file);
     let Some((key, _)) = duplicate else { return add(draft) };
     move_to_front(key);
@@ -106,7 +106,7 @@ pub fn add_or_reuse(draft: Draft) -> Key {
 }
 
 /// Stores `draft` under a new key, and returns the key.
-pub fn add(draft: Draft) -> Key {
+pub(crate) fn add(draft: Draft) -> Key {
     let key = index().last + 1;
     store(&draft_name(key), &draft);
     move_to_front(key);
@@ -114,7 +114,7 @@ pub fn add(draft: Draft) -> Key {
 }
 
 /// Applies `edit` to a draft and its undo history, and stores both.
-pub fn change(key: Key, edit: impl FnOnce(&mut Draft, &mut History)) {
+pub(crate) fn change(key: Key, edit: impl FnOnce(&mut Draft, &mut History)) {
     let Some(mut draft) = read(key) else { return };
     let mut history = history(key);
     edit(&mut draft, &mut history);
@@ -126,14 +126,14 @@ pub fn change(key: Key, edit: impl FnOnce(&mut Draft, &mut History)) {
 }
 
 /// Moves a draft to the top of the active list, restoring it if it was removed.
-pub fn move_to_front(key: Key) {
+pub(crate) fn move_to_front(key: Key) {
     let mut index = index_without(key);
     index.kept.insert(0, key);
     store(INDEX, &Index { last: index.last.max(key), ..index });
 }
 
 /// Moves a draft to the removed list, and permanently deletes the oldest drafts beyond [`MAX_REMOVED`].
-pub fn remove(key: Key) {
+pub(crate) fn remove(key: Key) {
     let mut index = index_without(key);
     index.removed.insert(0, key);
     for expired in index.removed.split_off(index.removed.len().min(MAX_REMOVED)) {
@@ -152,7 +152,7 @@ fn index_without(key: Key) -> Index {
 }
 
 /// Returns the challenges among the drafts. For a draft that was handed out, returns the version that students got.
-pub fn drafted_challenges() -> impl Iterator<Item = Rc<Challenge>> {
+pub(crate) fn drafted_challenges() -> impl Iterator<Item = Rc<Challenge>> {
     let drafts = all().into_iter().filter(|(_, draft)| draft.kind == Kind::Challenge);
     drafts.filter_map(|(key, draft)| {
         let version = handed_out(key).unwrap_or(draft);
@@ -160,12 +160,12 @@ pub fn drafted_challenges() -> impl Iterator<Item = Rc<Challenge>> {
     })
 }
 
-pub fn parse_challenge(draft: &Draft) -> Option<Challenge> {
+pub(crate) fn parse_challenge(draft: &Draft) -> Option<Challenge> {
     Challenge::from_json(&draft.file.to_string()).ok()
 }
 
 /// Edits a draft as one undo step. Consecutive edits in the same `text_field` share a step.
-pub fn edit_draft(key: Key, text_field: Option<&str>, edit: impl FnOnce(&mut Draft)) {
+pub(crate) fn edit_draft(key: Key, text_field: Option<&str>, edit: impl FnOnce(&mut Draft)) {
     change(key, |draft, history| {
         let before = draft.clone();
         edit(draft);

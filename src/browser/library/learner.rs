@@ -18,7 +18,7 @@ const RECORD_KEY: &str = "progress";
 const LEGACY_RECORD_KEY: &str = "shared progress";
 
 /// Returns what the learner has done so far.
-pub fn record() -> Record {
+pub(crate) fn record() -> Record {
     // Prefer this course's record. Fall back to the legacy snapshot, or to its source if no snapshot exists yet.
     let text = [&store::scoped_key(RECORD_KEY), LEGACY_RECORD_KEY, RECORD_KEY].into_iter().find_map(storage::read);
     Record::from_json(&text.unwrap_or_default())
@@ -26,7 +26,7 @@ pub fn record() -> Record {
 
 /// Returns the record, in which each of `lessons` is finished if it is complete. An earlier release, or merging a
 /// progress file, can leave a complete lesson unfinished.
-pub fn record_for<'a>(lessons: impl Iterator<Item = &'a Rc<Lesson>>) -> Record {
+pub(crate) fn record_for<'a>(lessons: impl Iterator<Item = &'a Rc<Lesson>>) -> Record {
     let mut record = record();
     for lesson in lessons {
         finish_if_complete(&mut record, lesson);
@@ -35,7 +35,7 @@ pub fn record_for<'a>(lessons: impl Iterator<Item = &'a Rc<Lesson>>) -> Record {
 }
 
 /// Applies `change` to the record, and stores the result.
-pub fn update<T>(change: impl FnOnce(&mut Record) -> T) -> T {
+pub(crate) fn update<T>(change: impl FnOnce(&mut Record) -> T) -> T {
     // Take the snapshot before the first write can change the formerly shared record.
     if storage::read(LEGACY_RECORD_KEY).is_none() {
         storage::write(LEGACY_RECORD_KEY, &storage::read(RECORD_KEY).unwrap_or_default());
@@ -47,13 +47,13 @@ pub fn update<T>(change: impl FnOnce(&mut Record) -> T) -> T {
 }
 
 /// Returns whether the record will survive a reload.
-pub fn is_persisted() -> bool {
+pub(crate) fn is_persisted() -> bool {
     storage::durability(&store::scoped_key(RECORD_KEY)) != Durability::InMemory
 }
 
 /// Marks a challenge as solved, and stores the link to the solving run. The link is stored outside the record, so that
 /// an exported progress file does not contain it.
-pub fn solve_challenge(challenge: &Challenge, link: Option<&str>) {
+pub(crate) fn solve_challenge(challenge: &Challenge, link: Option<&str>) {
     update(|record| record.solve_challenge(&challenge.id));
     if let Some(link) = link {
         store::write(&solution_key(challenge), link);
@@ -61,7 +61,7 @@ pub fn solve_challenge(challenge: &Challenge, link: Option<&str>) {
 }
 
 /// Returns the link with which this student last solved a challenge, unless its scenario has changed since.
-pub fn solved_link(challenge: &Challenge) -> Option<String> {
+pub(crate) fn solved_link(challenge: &Challenge) -> Option<String> {
     let stored_link = store::read(&solution_key(challenge))?;
     let (recording, _) = link::decode(&stored_link).ok()?;
     belongs(challenge, &recording).then_some(stored_link)

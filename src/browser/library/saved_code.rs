@@ -15,7 +15,7 @@ const MAX_RECENT_PROGRAMS: usize = 10;
 /// The visitor's work on an exercise.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Work {
+pub(crate) struct Work {
     /// The draft. There is none before the first edit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
@@ -33,7 +33,7 @@ pub struct Work {
 
 /// A draft that was replaced.
 #[derive(Serialize, Deserialize)]
-pub struct Version {
+pub(crate) struct Version {
     pub code: String,
     /// When it was replaced, in milliseconds since 1970.
     pub at: f64,
@@ -41,7 +41,7 @@ pub struct Version {
 
 /// A draft that passed the exercise's tests.
 #[derive(Serialize, Deserialize)]
-pub struct Pass {
+pub(crate) struct Pass {
     pub code: String,
     /// A description of what was tested, including the seeds and search bounds.
     pub sentence: String,
@@ -60,12 +60,12 @@ fn storage_key(key: &str) -> String {
 
 impl Work {
     /// Returns the work on the exercise with this key.
-    pub fn of(key: &str) -> Work {
+    pub(crate) fn of(key: &str) -> Work {
         read(&storage_key(key))
     }
 
     /// Loads the work on an exercise, applies `change`, and stores the result.
-    pub fn update(key: &str, change: impl FnOnce(&mut Work)) {
+    pub(crate) fn update(key: &str, change: impl FnOnce(&mut Work)) {
         let mut work = Work::of(key);
         change(&mut work);
         work.store(key);
@@ -76,19 +76,19 @@ impl Work {
     }
 
     /// Archives a draft that is about to be replaced. Earlier versions are never dropped, except for duplicates.
-    pub fn keep(&mut self, code: String) {
+    pub(crate) fn keep(&mut self, code: String) {
         self.earlier.retain(|version| version.code != code);
         self.earlier.insert(0, Version { code, at: Date::now() });
     }
 }
 
 /// Returns how long the browser keeps the work on an exercise.
-pub fn durability(key: &str) -> Durability {
+pub(crate) fn durability(key: &str) -> Durability {
     storage::durability(&store::scoped_key(&storage_key(key)))
 }
 
 /// Records that the visitor has run `code` as their draft.
-pub fn record_run(key: &str, code: &str) {
+pub(crate) fn record_run(key: &str, code: &str) {
     Work::update(key, |work| work.ran = Some(code.to_owned()));
     let mut recent: Vec<String> = read(RECENT_PROGRAMS_KEY);
     recent.retain(|program| program != code);
@@ -98,7 +98,7 @@ pub fn record_run(key: &str, code: &str) {
 }
 
 /// Returns whether the visitor has run exactly this code as a draft. Merely copying it into a draft does not count.
-pub fn is_own(key: &str, code: &str) -> bool {
+pub(crate) fn is_own(key: &str, code: &str) -> bool {
     let Work { ran, pass, .. } = Work::of(key);
     let recent: Vec<String> = read(RECENT_PROGRAMS_KEY);
     ran.as_deref() == Some(code)

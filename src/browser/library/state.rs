@@ -6,7 +6,7 @@ use crate::route::Route;
 use std::rc::Rc;
 
 #[derive(Clone, Default)]
-pub struct CourseState {
+pub(crate) struct CourseState {
     /// The course's lessons and challenges, or the error from loading them. `None` until loading ends.
     pub course: Option<Result<Rc<Course>, LoadError>>,
 }
@@ -19,23 +19,23 @@ impl CourseState {
     }
 
     /// Returns the title of the lecturer's course that the page shows, once it is loaded.
-    pub fn course_title(&self) -> Option<&str> {
+    pub(crate) fn course_title(&self) -> Option<&str> {
         courses::is_custom().then_some(&self.loaded()?.title)
     }
 
     /// Returns the route of the single task in a lecturer's course, or `None` if the course has several.
-    pub fn only_item_route(&self) -> Option<Route> {
+    pub(crate) fn only_item_route(&self) -> Option<Route> {
         if courses::is_custom() { self.loaded()?.only_item_route() } else { None }
     }
 
     /// Returns the language of the lesson or the challenge `id`, if the course declares one.
-    pub fn language_of(&self, id: &str) -> Option<String> {
+    pub(crate) fn language_of(&self, id: &str) -> Option<String> {
         self.loaded()?.language_of(id)
     }
 }
 
 /// Returns the page's course, loading it on first use.
-pub async fn load_course(cx: &AppContext) -> Result<Rc<Course>, LoadError> {
+pub(crate) async fn load_course(cx: &AppContext) -> Result<Rc<Course>, LoadError> {
     if let Some(Ok(course)) = &cx.get::<CourseState>().course {
         return Ok(course.clone());
     }

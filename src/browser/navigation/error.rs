@@ -19,7 +19,7 @@ use consensus_workbench::ExerciseError;
 
 /// The reason why an action, such as opening a URL or a file, has failed.
 #[derive(Debug, thiserror::Error)]
-pub enum ActionError {
+pub(crate) enum ActionError {
     #[error("No scenario called “{name}” comes with the playground. Choose one under Explore.")]
     UnknownScenario { name: String },
     #[error("No protocol called “{id}” comes with the playground.")]

@@ -1,7 +1,7 @@
 //! Which screen and dialog are open, and the actions that open another.
 
-pub mod actions;
-pub mod error;
-pub mod router;
-pub mod sections;
-pub mod state;
+pub(super) mod actions;
+pub(super) mod error;
+pub(super) mod router;
+pub(super) mod sections;
+pub(super) mod state;

@@ -3,9 +3,9 @@
 //! The header, the tabs and the site search are built from these lists.
 
 mod catalogue;
-pub mod words;
+pub(crate) mod words;
 
-pub use catalogue::features;
+pub(crate) use catalogue::features;
 
 use super::state::{Screen, ScreenState};
 use crate::browser::library::courses;
@@ -14,7 +14,7 @@ use crate::route::{Destination, Filter, Page, Pane, Route};
 
 /// A top-level section of the site, with a link in the header.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Section {
+pub(crate) enum Section {
     Play,
     Learn,
     Explore,
@@ -23,7 +23,7 @@ pub enum Section {
 }
 
 /// A screen, panel or dialog that the site search can find.
-pub struct Feature {
+pub(crate) struct Feature {
     pub section: Section,
     /// Whether the feature also has a tab in its section.
     pub is_tab: bool,
@@ -35,9 +35,10 @@ pub struct Feature {
 }
 
 impl Section {
-    pub const ALL: [Section; 5] = [Section::Play, Section::Learn, Section::Explore, Section::Build, Section::Teach];
+    pub(crate) const ALL: [Section; 5] =
+        [Section::Play, Section::Learn, Section::Explore, Section::Build, Section::Teach];
 
-    pub fn title(self) -> &'static str {
+    pub(crate) fn title(self) -> &'static str {
         match self {
             Section::Play => "Play",
             Section::Learn => "Learn",
@@ -48,7 +49,7 @@ impl Section {
     }
 
     /// Returns the route of the section's first screen.
-    pub fn route(self) -> Route {
+    pub(crate) fn route(self) -> Route {
         match self {
             Section::Play => Route::default(),
             Section::Learn => Page::Lessons.into(),
@@ -59,7 +60,7 @@ impl Section {
     }
 
     /// Returns the section of the current screen, or `None` for the search page.
-    pub fn of(state: &ScreenState) -> Option<Section> {
+    pub(crate) fn of(state: &ScreenState) -> Option<Section> {
         match state.screen.destination() {
             Destination::Page(_) => feature_of(state).map(|feature| feature.section),
             Destination::Lesson(..) | Destination::Challenge(_) | Destination::Practice(..) | Destination::Set(_) => {
@@ -75,7 +76,7 @@ impl Section {
 
 /// Returns whether the navigation shows a link to `route`. A lecturer's course hides the sections and tabs for which it
 /// has no content.
-pub fn is_offered(library: &CourseState, route: &Route) -> bool {
+pub(crate) fn is_offered(library: &CourseState, route: &Route) -> bool {
     let is_lecturers_course = courses::is_custom();
     if !is_lecturers_course {
         return true;
@@ -94,7 +95,7 @@ pub fn is_offered(library: &CourseState, route: &Route) -> bool {
 }
 
 /// Returns the feature that the current screen belongs to. A subpage belongs to the feature of its parent page.
-pub fn feature_of(state: &ScreenState) -> Option<Feature> {
+pub(crate) fn feature_of(state: &ScreenState) -> Option<Feature> {
     match (&state.screen, state.screen.destination()) {
         (Screen::Run, _) if state.layout.pane.compares() => {
             features().into_iter().find(|feature| matches!(feature.route.layout.pane, Pane::Compare(_)))

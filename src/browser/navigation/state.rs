@@ -3,7 +3,7 @@
 //! The *playground* is the main screen with a freely controlled run, and the *workbench* is the editor for user-written
 //! protocols.
 
-pub use consensus_teaching::learning::course::{Activity, LessonProgress};
+pub(crate) use consensus_teaching::learning::course::{Activity, LessonProgress};
 
 use crate::browser::library::drafts::Key;
 use crate::browser::platform::context::store;
@@ -25,7 +25,7 @@ use std::rc::Rc;
 
 /// A dialog or menu that is open above the stage.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Overlay {
+pub(crate) enum Overlay {
     /// The protocol picker.
     Protocols,
     /// The cluster size picker.
@@ -72,7 +72,7 @@ pub enum Overlay {
 
 /// The current screen: a [`Destination`] together with the data loaded for it.
 #[derive(Clone)]
-pub enum Screen {
+pub(crate) enum Screen {
     /// The playground.
     Run,
     /// The lesson or the challenge that the visitor is working on.
@@ -99,7 +99,7 @@ pub enum Screen {
 
 /// The homework or course from which a lecturer makes a handout for students.
 #[derive(PartialEq)]
-pub struct Material {
+pub(crate) struct Material {
     /// The lecturer's file. A course refers to built-in items by name.
     pub file: Value,
     /// The parsed file, with all references resolved.
@@ -111,14 +111,14 @@ pub struct Material {
 
 /// A draft that the lecturer has downloaded as a backup.
 #[derive(PartialEq)]
-pub struct SavedDraft {
+pub(crate) struct SavedDraft {
     pub key: Key,
     pub file_name: String,
 }
 
 /// A practice question.
 #[derive(Clone, PartialEq)]
-pub struct Drill {
+pub(crate) struct Drill {
     pub kind: &'static Kind,
     pub seed: u64,
     /// The lesson and step index from which the question was opened.
@@ -127,7 +127,7 @@ pub struct Drill {
 
 impl Screen {
     /// Returns the screen for a new run. A slide can show any run; otherwise it is the workbench or the playground.
-    pub fn for_run(self, needs_workbench: bool) -> Screen {
+    pub(crate) fn for_run(self, needs_workbench: bool) -> Screen {
         match self {
             Screen::Slide(_) => self,
             Screen::Workbench(_) if needs_workbench => self,
@@ -137,18 +137,18 @@ impl Screen {
     }
 
     /// Returns whether each pane of the screen gets an entry in the browser's history.
-    pub fn has_history_of_panes(&self) -> bool {
+    pub(crate) fn has_history_of_panes(&self) -> bool {
         matches!(self, Screen::Run | Screen::Activity(_))
     }
 
     /// Returns whether a printed figure may reveal how the run ends.
-    pub fn may_show_outcome(&self) -> bool {
+    pub(crate) fn may_show_outcome(&self) -> bool {
         !matches!(self, Screen::Activity(_))
     }
 
     /// Returns the destination to put in the URL. A screen opened from a local file uses the page that opens such
     /// files.
-    pub fn destination(&self) -> Destination {
+    pub(crate) fn destination(&self) -> Destination {
         match self {
             Screen::Run => Destination::Run,
             Screen::Activity(Activity::Lesson(progress)) => {
@@ -172,7 +172,7 @@ impl Screen {
 
 /// An action that waits for a node to be clicked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tool {
+pub(crate) enum Tool {
     Crash,
     Slow,
     Pause,
@@ -183,7 +183,7 @@ pub enum Tool {
 
 /// A message to the user about the last action.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Notice {
+pub(crate) enum Notice {
     /// The result of an action; it disappears after a while.
     Done(String),
     /// The reason why an action was not possible.
@@ -194,7 +194,7 @@ pub enum Notice {
 
 /// Whether the workbench is open, and whether it shows a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WorkbenchStatus {
+pub(crate) enum WorkbenchStatus {
     Closed,
     /// Open without a run, because the code awaits the visitor's consent or fails to load. Holds the link that contains
     /// the code, if any, so that it stays in the URL.
@@ -205,7 +205,7 @@ pub enum WorkbenchStatus {
 
 /// The content that an embedding page has pinned to the iframe, and to which the visitor can reset it.
 #[derive(Clone)]
-pub enum PinnedContent {
+pub(crate) enum PinnedContent {
     /// A run in its initial state.
     Run(Rc<Recording>, Layout),
     Challenge(Rc<Challenge>),
@@ -218,7 +218,7 @@ pub enum PinnedContent {
 }
 
 #[derive(Clone)]
-pub struct ScreenState {
+pub(crate) struct ScreenState {
     pub screen: Screen,
     /// Incremented whenever a screen opens, so that asynchronous results for an earlier screen can be discarded.
     pub visit: u32,
@@ -239,7 +239,7 @@ pub struct ScreenState {
 store!(ScreenState);
 
 impl ScreenState {
-    pub fn new(screen: Screen, lecture_mode: bool) -> ScreenState {
+    pub(crate) fn new(screen: Screen, lecture_mode: bool) -> ScreenState {
         ScreenState {
             screen,
             visit: 0,
@@ -255,7 +255,7 @@ impl ScreenState {
     }
 
     /// Returns the lesson or the challenge that the visitor is working on.
-    pub fn activity(&self) -> Option<&Activity> {
+    pub(crate) fn activity(&self) -> Option<&Activity> {
         match &self.screen {
             Screen::Activity(activity) => Some(activity),
             _ => None,
@@ -263,7 +263,7 @@ impl ScreenState {
     }
 
     /// Returns the lesson that the visitor is working on.
-    pub fn lesson(&self) -> Option<&LessonProgress> {
+    pub(crate) fn lesson(&self) -> Option<&LessonProgress> {
         match &self.screen {
             Screen::Activity(Activity::Lesson(progress)) => Some(progress),
             _ => None,
@@ -271,7 +271,7 @@ impl ScreenState {
     }
 
     /// Returns the text of the open lesson step or challenge, whose facts the stage must show.
-    pub fn task_text(&self) -> String {
+    pub(crate) fn task_text(&self) -> String {
         match self.activity() {
             Some(Activity::Lesson(progress)) => {
                 progress.lesson.steps.get(progress.step).map(subject::instructions).unwrap_or_default()
@@ -282,19 +282,19 @@ impl ScreenState {
     }
 
     /// Returns the host page's heading, unless the reader has replaced the scenario that it describes.
-    pub fn heading_of(&self, player: &Player) -> Option<&str> {
+    pub(crate) fn heading_of(&self, player: &Player) -> Option<&str> {
         let Some(PinnedContent::Run(recording, _)) = &self.item else { return None };
         if recording.scenario == *player.session().scenario() { self.heading.as_deref() } else { None }
     }
 
     /// Returns whether `player` shows the pinned run at the moment at which it opened.
-    pub fn is_unplayed(&self, player: &Player) -> bool {
+    pub(crate) fn is_unplayed(&self, player: &Player) -> bool {
         matches!(&self.item, Some(PinnedContent::Run(recording, _))
             if player.has_run_of(recording) && recording.cursor == Some(player.session().world().events().into()))
     }
 
     /// Returns how much the stage shows of a run on this screen.
-    pub fn detail(&self, player: &Player, view: &View) -> Detail {
+    pub(crate) fn detail(&self, player: &Player, view: &View) -> Detail {
         match self.lesson() {
             _ if self.layout.is_detailed => Detail::ALL,
             Some(LessonProgress { lesson, step, .. }) => subject::detail(lesson, *step, player, view),
@@ -303,7 +303,7 @@ impl ScreenState {
     }
 
     /// Returns whether the screen has a run.
-    pub fn has_run(&self) -> bool {
+    pub(crate) fn has_run(&self) -> bool {
         match &self.screen {
             // A plain slide has only static content.
             Screen::Slide(location) if location.plain().is_some() => false,
@@ -315,7 +315,7 @@ impl ScreenState {
     }
 
     /// Switches to `screen`, and resets the state that belonged to the previous screen.
-    pub fn open(&mut self, screen: Screen) {
+    pub(crate) fn open(&mut self, screen: Screen) {
         // Entering a slide deck turns lecture mode on, and leaving it turns lecture mode off.
         let is_deck = |screen: &Screen| matches!(screen.destination(), Destination::Deck(..));
         let lecture_mode = if is_deck(&screen) == is_deck(&self.screen) { self.lecture_mode } else { is_deck(&screen) };

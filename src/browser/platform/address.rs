@@ -15,7 +15,7 @@ use web_sys::Url;
 
 /// Whether writing a URL adds a history entry or replaces the current one.
 #[derive(Clone, Copy, PartialEq)]
-pub enum HistoryEntry {
+pub(crate) enum HistoryEntry {
     New,
     Same,
 }
@@ -32,7 +32,7 @@ struct Update {
 const RETRY_MS: u32 = 1000;
 
 /// The path of the collection inside a course exported as one HTML file. Must match `www/scripts/loader/course.mjs`.
-pub const PACKED_COURSE: &str = "lessons/course.json";
+pub(crate) const PACKED_COURSE: &str = "lessons/course.json";
 
 /// The storage key of the URL at which this tab last left the page.
 const RELOAD_KEY: &str = "left-at";
@@ -46,13 +46,13 @@ thread_local! {
 
 /// Returns the `<script>` element with the Base64-encoded collection, if the page is an exported HTML file or part of a
 /// SCORM package.
-pub fn packed_course() -> Option<web_sys::Element> {
+pub(crate) fn packed_course() -> Option<web_sys::Element> {
     let selector = "head > script:is([data-file='lessons/course.json'], [data-file='lessons/collection.json'])";
     document().query_selector(selector).ok()?
 }
 
 /// Returns whether this program runs in a file that was handed out to students. A worker and Node have no such file.
-pub fn is_students_copy() -> bool {
+pub(crate) fn is_students_copy() -> bool {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return false };
     // An export puts its own files into the head. The playground's files are in the body.
     matches!(document.query_selector("head > script[data-file]"), Ok(Some(_)))
@@ -69,7 +69,7 @@ fn read_context() -> Context {
 }
 
 /// Returns the route in the address bar. A lecturer's course defaults to its front page, except in an iframe.
-pub fn read() -> Route {
+pub(crate) fn read() -> Route {
     if course().is_some() && !embedded() {
         Route::parse_in_course(&query_and_fragment())
     } else {
@@ -83,22 +83,22 @@ fn format_route(route: &Route, context: &Context) -> String {
 }
 
 /// Returns whether this page is the iframe of a `<consensus-playground>` element, which saves the reader's progress.
-pub fn in_element() -> bool {
+pub(crate) fn in_element() -> bool {
     window().name().is_ok_and(|name| name == "consensus-playground")
 }
 
 /// Returns whether the URL explicitly asks for a lesson step.
-pub fn has_step_parameter() -> bool {
+pub(crate) fn has_step_parameter() -> bool {
     query_and_fragment().split(['?', '&', ';']).any(|part| part.starts_with("step=") || part.starts_with("part="))
 }
 
 /// Writes a route to the address bar.
-pub fn write(route: &Route, entry: HistoryEntry) {
+pub(crate) fn write(route: &Route, entry: HistoryEntry) {
     write_with_progress(route, entry, None);
 }
 
 /// Writes a route and stores `progress` as the history entry's state, which survives a reload but is not in the URL.
-pub fn write_with_progress(route: &Route, entry: HistoryEntry, progress: Option<&str>) {
+pub(crate) fn write_with_progress(route: &Route, entry: HistoryEntry, progress: Option<&str>) {
     // An iframe leaves its URL and the history to the host page. Practice sets are the exception, because a SCORM
     // package reads the student's answers from the URL.
     if embedded() && !matches!(route.destination, Destination::Set(_)) {
@@ -128,13 +128,13 @@ fn apply(update: Update) {
 }
 
 /// Returns the progress that is [stored](write_with_progress) with the current entry of the history.
-pub fn progress() -> Option<String> {
+pub(crate) fn progress() -> Option<String> {
     window().history().ok()?.state().ok()?.as_string()
 }
 
 /// Calls `save`, which writes the URL, as the page unloads. A reload has chosen its URL by then, so the new one is also
 /// kept for [`restore_after_reload`].
-pub fn save_on_leaving(save: impl FnOnce()) {
+pub(crate) fn save_on_leaving(save: impl FnOnce()) {
     let stale = query_and_fragment();
     // A bare address stays bare, and opens the home page again.
     let carries_over = !embedded() && read() != Route::default();
@@ -149,7 +149,7 @@ pub fn save_on_leaving(save: impl FnOnce()) {
 }
 
 /// After a reload, replaces the URL and its progress with those that [`save_on_leaving`] has kept.
-pub fn restore_after_reload() -> Option<()> {
+pub(crate) fn restore_after_reload() -> Option<()> {
     let navigation = window().performance()?.get_entries_by_type("navigation").get(0);
     if embedded() || js_sys::Reflect::get(&navigation, &"type".into()).ok()? != "reload" {
         return None;
@@ -163,12 +163,12 @@ pub fn restore_after_reload() -> Option<()> {
 }
 
 /// Opens a route in a new tab, as the full page rather than the embedded view.
-pub fn open_tab(route: &Route) {
+pub(crate) fn open_tab(route: &Route) {
     let _ = window().open_with_url_and_target_and_features(&shareable_url(route), "_blank", "noopener");
 }
 
 /// Calls `on_navigate` when the user goes back or forward, or enters a URL with another fragment.
-pub fn listen(on_navigate: impl Fn(Route) + 'static) -> EventListener {
+pub(crate) fn listen(on_navigate: impl Fn(Route) + 'static) -> EventListener {
     EventListener::new(&window(), "popstate", move |_| {
         // A rejected update describes the screen that the user has left.
         REJECTED.take();
@@ -177,42 +177,42 @@ pub fn listen(on_navigate: impl Fn(Route) + 'static) -> EventListener {
 }
 
 /// Returns the value of a persistent query parameter.
-pub fn parameter(name: &str) -> Option<String> {
+pub(crate) fn parameter(name: &str) -> Option<String> {
     CONTEXT.with(|context| context.get(name))
 }
 
 /// Returns the URL of the lecturer's collection, from the `lessons` parameter or from the exported HTML file.
-pub fn course() -> Option<String> {
+pub(crate) fn course() -> Option<String> {
     COURSE.with(Clone::clone)
 }
 
 /// Returns the student ID in the URL. A learning platform passes it so that the page need not ask.
-pub fn student() -> Option<Student> {
+pub(crate) fn student() -> Option<Student> {
     Student::new(&parameter("student")?).ok()
 }
 
 /// Returns whether the address asks for the embedded view.
-pub fn embedded() -> bool {
+pub(crate) fn embedded() -> bool {
     parameter("view").as_deref() == Some("embed")
 }
 
 /// Returns whether an embedded run has the three menus and the Network panel.
-pub fn has_controls() -> bool {
+pub(crate) fn has_controls() -> bool {
     parameter("controls").is_some_and(|value| !matches!(value.as_str(), "0" | "false"))
 }
 
 /// Returns the persistent query parameters whose name and value satisfy `predicate`.
-pub fn context(predicate: impl Fn(&str, &str) -> bool) -> Context {
+pub(crate) fn context(predicate: impl Fn(&str, &str) -> bool) -> Context {
     CONTEXT.with(|context| context.filtered(predicate))
 }
 
 /// Returns the address of a route, relative to this page.
-pub fn href(route: &Route) -> String {
+pub(crate) fn href(route: &Route) -> String {
     format!("./{}{}", file_name(), CONTEXT.with(|context| format_route(route, context)))
 }
 
 /// Returns an absolute URL for sharing a route. It opens the full page, and includes the student ID only for homework.
-pub fn shareable_url(route: &Route) -> String {
+pub(crate) fn shareable_url(route: &Route) -> String {
     let is_homework = matches!(route.destination, Destination::Challenge(_) | Destination::Set(_));
     let shared_parameters = context(|name, value| match name {
         "view" => value != "embed",
@@ -225,7 +225,7 @@ pub fn shareable_url(route: &Route) -> String {
 
 /// Returns the page's URL without query or fragment. For a local file, returns the URL of the site that it was exported
 /// from, if known.
-pub fn public_page() -> String {
+pub(crate) fn public_page() -> String {
     if on_disk()
         && let Ok(Some(meta)) = document().query_selector("meta[name=playground-home]")
         && let Some(home) = meta.get_attribute("content")
@@ -237,21 +237,21 @@ pub fn public_page() -> String {
 }
 
 /// Returns whether the page is part of a multi-file site rather than the single-file build.
-pub fn is_hosted() -> bool {
+pub(crate) fn is_hosted() -> bool {
     matches!(document().query_selector("script#boot[src]"), Ok(Some(_)))
 }
 
 /// Returns the URL of a page of the manual, or `None` in the single-file build, which has no manual.
-pub fn manual(page: &str) -> Option<String> {
+pub(crate) fn manual(page: &str) -> Option<String> {
     is_hosted().then(|| format!("manual/{}", if page.is_empty() { "index.html" } else { page }))
 }
 
 /// Returns whether the page was opened from a local file.
-pub fn on_disk() -> bool {
+pub(crate) fn on_disk() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol == "file:")
 }
 
 /// Returns the last segment of the URL's path, which is empty if the path ends in `/`.
-pub fn file_name() -> String {
+pub(crate) fn file_name() -> String {
     window().location().pathname().unwrap_or_default().rsplit('/').next().unwrap_or_default().to_owned()
 }

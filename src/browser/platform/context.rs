@@ -9,7 +9,7 @@ use yewdux::Store;
 
 /// A cheaply cloned handle to the stores. Reading through it does not subscribe a component to changes.
 #[derive(Clone, Default)]
-pub struct AppContext(Rc<yewdux::Context>);
+pub(crate) struct AppContext(Rc<yewdux::Context>);
 
 impl PartialEq for AppContext {
     fn eq(&self, other: &AppContext) -> bool {
@@ -23,33 +23,33 @@ pub fn use_app_context() -> AppContext {
 }
 
 impl AppContext {
-    pub fn stores(&self) -> &yewdux::Context {
+    pub(crate) fn stores(&self) -> &yewdux::Context {
         &self.0
     }
 
     /// Returns the current state of a store, without subscribing to it.
-    pub fn get<S: Store>(&self) -> Rc<S> {
+    pub(crate) fn get<S: Store>(&self) -> Rc<S> {
         self.0.get()
     }
 
     /// Changes a store, and re-renders its subscribers.
-    pub fn update<S: Store + Clone>(&self, change: impl FnOnce(&mut S)) {
+    pub(crate) fn update<S: Store + Clone>(&self, change: impl FnOnce(&mut S)) {
         self.0.reduce_mut(change);
     }
 
     /// Creates a click callback that calls `action`.
-    pub fn on(&self, action: fn(&AppContext)) -> Callback<MouseEvent> {
+    pub(crate) fn on(&self, action: fn(&AppContext)) -> Callback<MouseEvent> {
         self.on_with(action, |cx, action| action(cx))
     }
 
     /// Creates a callback that passes its event or value to `action`.
-    pub fn handler<E: 'static>(&self, action: fn(&AppContext, E)) -> Callback<E> {
+    pub(crate) fn handler<E: 'static>(&self, action: fn(&AppContext, E)) -> Callback<E> {
         let cx = self.clone();
         Callback::from(move |event| action(&cx, event))
     }
 
     /// Creates a callback that ignores its event and passes a clone of `value` to `action`.
-    pub fn on_with<T: Clone + 'static, E>(&self, value: T, action: fn(&AppContext, T)) -> Callback<E> {
+    pub(crate) fn on_with<T: Clone + 'static, E>(&self, value: T, action: fn(&AppContext, T)) -> Callback<E> {
         let cx = self.clone();
         Callback::from(move |_| action(&cx, value.clone()))
     }

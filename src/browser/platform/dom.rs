@@ -9,22 +9,22 @@ use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement, ResizeO
 use yew::prelude::*;
 
 /// Returns the milliseconds since the page was opened.
-pub fn now() -> f64 {
+pub(crate) fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
 /// Returns whether a media query matches.
-pub fn media_matches(query: &str) -> bool {
+pub(crate) fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
 /// Returns whether the user prefers reduced motion.
-pub fn reduced_motion() -> bool {
+pub(crate) fn reduced_motion() -> bool {
     media_matches("(prefers-reduced-motion: reduce)")
 }
 
 /// Sets an attribute of the `html` element, or removes it.
-pub fn set_root_attribute(name: &str, value: Option<&str>) {
+pub(crate) fn set_root_attribute(name: &str, value: Option<&str>) {
     let root = document_element();
     let _ = match value {
         Some(value) => root.set_attribute(name, value),
@@ -33,34 +33,34 @@ pub fn set_root_attribute(name: &str, value: Option<&str>) {
 }
 
 /// Returns a random seed of at most five digits, short enough to read aloud.
-pub fn random_seed() -> u64 {
+pub(crate) fn random_seed() -> u64 {
     getrandom::u64().unwrap_or(1) % 100_000
 }
 
 /// Scrolls the window to its top left corner.
-pub fn scroll_to_top() {
+pub(crate) fn scroll_to_top() {
     window().scroll_to_with_x_and_y(0.0, 0.0);
 }
 
 /// Returns whether the page may move the focus. An iframe must not steal it, because the host page would scroll to it.
-pub fn may_take_focus() -> bool {
+pub(crate) fn may_take_focus() -> bool {
     !address::embedded() || document().has_focus().unwrap_or(false)
 }
 
 /// Returns the first element of the page that matches a selector.
-pub fn find<T: JsCast>(selector: &str) -> Option<T> {
+pub(crate) fn find<T: JsCast>(selector: &str) -> Option<T> {
     document().query_selector(selector).ok()??.dyn_into().ok()
 }
 
 /// Moves the focus to an element, if there is one.
-pub fn focus(element: Option<HtmlElement>) {
+pub(crate) fn focus(element: Option<HtmlElement>) {
     if let Some(element) = element {
         let _ = element.focus();
     }
 }
 
 /// Wraps a click handler to ignore the second click of a double click, since the first may have replaced the button.
-pub fn ignore_double_click(handler: impl Fn()) -> impl Fn(MouseEvent) {
+pub(crate) fn ignore_double_click(handler: impl Fn()) -> impl Fn(MouseEvent) {
     move |event| {
         let click_count = event.detail();
         if click_count < 2 {
@@ -70,7 +70,7 @@ pub fn ignore_double_click(handler: impl Fn()) -> impl Fn(MouseEvent) {
 }
 
 /// Returns the value of the `<input>`, `<textarea>` or `<select>` that fired an event.
-pub fn value(event: &Event) -> String {
+pub(crate) fn value(event: &Event) -> String {
     js_sys::Reflect::get(&event.target().into(), &"value".into())
         .ok()
         .and_then(|text| text.as_string())
@@ -78,17 +78,17 @@ pub fn value(event: &Event) -> String {
 }
 
 /// Returns whether the checkbox that fired an event is checked.
-pub fn checked(event: &Event) -> bool {
+pub(crate) fn checked(event: &Event) -> bool {
     event.target_unchecked_into::<HtmlInputElement>().checked()
 }
 
 /// Returns the selected index of the `<select>` that fired an event.
-pub fn selected_index(event: &Event) -> usize {
+pub(crate) fn selected_index(event: &Event) -> usize {
     event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize
 }
 
 /// Creates a callback that sets `state` to the value that `read` extracts from each event.
-pub fn bind<T: 'static, E: AsRef<Event>>(state: &UseStateHandle<T>, read: fn(&Event) -> T) -> Callback<E> {
+pub(crate) fn bind<T: 'static, E: AsRef<Event>>(state: &UseStateHandle<T>, read: fn(&Event) -> T) -> Callback<E> {
     let state = state.setter();
     Callback::from(move |event: E| state.set(read(event.as_ref())))
 }
@@ -110,14 +110,14 @@ pub fn use_selected_index(index: usize) -> NodeRef {
 }
 
 /// Sets a style property of an element. The content security policy forbids `style` attributes in markup.
-pub fn set_style(element: &Element, property: &str, value: &str) {
+pub(crate) fn set_style(element: &Element, property: &str, value: &str) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.style().set_property(property, value);
     }
 }
 
 /// Returns the computed value of a CSS length in pixels, or 0 if it is not a number.
-pub fn pixels(element: &Element, property: &str) -> f64 {
+pub(crate) fn pixels(element: &Element, property: &str) -> f64 {
     let style = window().get_computed_style(element).ok().flatten();
     let text = style.and_then(|style| style.get_property_value(property).ok()).unwrap_or_default();
     let length = js_sys::parse_float(&text);
@@ -125,12 +125,12 @@ pub fn pixels(element: &Element, property: &str) -> f64 {
 }
 
 /// Returns an element's font size in pixels.
-pub fn font_size(element: &Element) -> f64 {
+pub(crate) fn font_size(element: &Element) -> f64 {
     pixels(element, "font-size")
 }
 
 /// Yields to the event loop. Uses a message channel because timers are throttled in background tabs.
-pub async fn yield_to_event_loop() {
+pub(crate) async fn yield_to_event_loop() {
     let channel = web_sys::MessageChannel::new().expect("a channel");
     let message = js_sys::Promise::new(&mut |resolve, _| channel.port1().set_onmessage(Some(&resolve)));
     let _ = channel.port2().post_message(&JsValue::NULL);
@@ -139,12 +139,12 @@ pub async fn yield_to_event_loop() {
 }
 
 /// Scrolls just far enough to make an element visible, in the next frame.
-pub fn reveal(selector: String) {
+pub(crate) fn reveal(selector: String) {
     scroll_in_next_frame(selector, ScrollLogicalPosition::Nearest);
 }
 
 /// Scrolls an element to the top of the window in the next frame, even if it is already visible.
-pub fn reveal_at_top(selector: String) {
+pub(crate) fn reveal_at_top(selector: String) {
     scroll_in_next_frame(selector, ScrollLogicalPosition::Start);
 }
 
@@ -166,7 +166,7 @@ const FIRST_FOCUS_FRAME: u32 = 3;
 const LAST_FOCUS_FRAME: u32 = 120;
 
 /// Focuses an element of a screen that is about to open, which also scrolls it into view.
-pub fn focus_when_rendered(selector: String) {
+pub(crate) fn focus_when_rendered(selector: String) {
     yew::platform::spawn_local(async move {
         for frame_number in 1..=LAST_FOCUS_FRAME {
             let frame = js_sys::Promise::new(&mut |resolve, _| _ = window().request_animation_frame(&resolve));
@@ -219,7 +219,7 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
 }
 
 /// Calls `callback` whenever an element is resized. Returns a cleanup function that stops observing.
-pub fn on_resize<R: Fn(&Element) + 'static>(node: &NodeRef, callback: R) -> impl FnOnce() + use<R> {
+pub(crate) fn on_resize<R: Fn(&Element) + 'static>(node: &NodeRef, callback: R) -> impl FnOnce() + use<R> {
     let element = node.cast::<Element>();
     let observed = node.clone();
     let callback = Closure::<dyn FnMut()>::new(move || observed.cast().iter().for_each(&callback));
@@ -252,6 +252,6 @@ pub fn use_first_focus(node: &NodeRef) {
     });
 }
 
-pub fn has_no_focus() -> bool {
+pub(crate) fn has_no_focus() -> bool {
     document().active_element().is_none_or(|element| element.tag_name() == "BODY")
 }

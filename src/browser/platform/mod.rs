@@ -1,14 +1,14 @@
 //! Browser services without a user interface.
 
-pub mod address;
+pub(super) mod address;
 pub mod checker;
-pub mod context;
-pub mod dom;
-pub mod download;
+pub(super) mod context;
+pub(super) mod dom;
+pub(super) mod download;
 pub mod files;
-pub mod panic_panel;
-pub mod parts;
-pub mod png;
-pub mod preferences;
-pub mod results;
-pub mod storage;
+pub(super) mod panic_panel;
+pub(super) mod parts;
+pub(super) mod png;
+pub(super) mod preferences;
+pub(super) mod results;
+pub(super) mod storage;

@@ -19,18 +19,18 @@ thread_local! {
 }
 
 /// Remembers the run for the panel's link.
-pub fn remember_run(recording: Recording) {
+pub(crate) fn remember_run(recording: Recording) {
     RECORDING.with(|stored| *stored.borrow_mut() = Some(recording));
 }
 
 /// Remembers how many events of the run have been played, so that the link opens at the same moment.
-pub fn remember_cursor(event: u32) {
+pub(crate) fn remember_cursor(event: u32) {
     CURSOR.set(event);
 }
 
 /// Installs listeners that show the panel on the first uncaught WebAssembly error: a panic, a stack overflow or running
 /// out of memory. After such an error, the program's state cannot be trusted.
-pub fn watch() {
+pub(crate) fn watch() {
     for (event_name, property) in [("error", "error"), ("unhandledrejection", "reason")] {
         EventListener::new(&window(), event_name, move |event| {
             let error = Reflect::get(event, &property.into()).unwrap_or_default();

@@ -27,7 +27,7 @@ extern "C" {
 
 /// A part of the program, numbered as in `www/scripts/loader/names.mjs`. Each part needs the earlier ones.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Part {
+pub(crate) enum Part {
     /// Plays the simulation run on the home page.
     First,
     /// Starts any protocol, scenario or link.
@@ -42,7 +42,7 @@ pub enum Part {
 
 impl Part {
     /// Returns the last part needed to open `route`.
-    pub fn for_route(route: &Route) -> Part {
+    pub(crate) fn for_route(route: &Route) -> Part {
         let has_extra_panels =
             Layout { perspective: None, is_detailed: false, network: false, ..route.layout } != Layout::default();
         let for_screen = if has_extra_panels {
@@ -67,7 +67,7 @@ impl Part {
     }
 
     /// Returns the last part needed to open a link or the text of a file.
-    pub fn for_text(text: &str) -> Part {
+    pub(crate) fn for_text(text: &str) -> Part {
         if protocol_id(text).is_some_and(|id| registry::find(&id).is_some()) {
             return Part::Runs;
         }
@@ -77,7 +77,7 @@ impl Part {
     }
 
     /// Loads the part without blocking. If the download fails, the loader offers a retry, and this keeps waiting.
-    pub async fn load(self) {
+    pub(crate) async fn load(self) {
         if let Ok(loaded) = load(self as u8) {
             let _ = JsFuture::from(loaded).await;
         }
@@ -86,12 +86,13 @@ impl Part {
 
 /// Loads all remaining parts synchronously. This export also stops the linker from dropping the import `loadBlocking`,
 /// which the splitter's stubs call.
+#[allow(unreachable_pub, reason = "wasm-bindgen exports only public functions")]
 #[wasm_bindgen(js_name = joinRest, skip_typescript)]
 pub fn join_rest() {
     load_blocking(Part::Rest as u8);
 }
 
 /// Returns the compiled modules to pass to a web worker, or the single module if the program was not split.
-pub fn compiled() -> JsValue {
+pub(crate) fn compiled() -> JsValue {
     modules().unwrap_or_else(|_| wasm_bindgen::module())
 }

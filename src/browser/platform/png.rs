@@ -32,7 +32,7 @@ extern "C" {
 
 /// Converts 16:9 SVG documents to numbered PNG files, and downloads them as `<name>.zip`. An error is a message for the
 /// user.
-pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), JavaScriptError> {
+pub(crate) async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), JavaScriptError> {
     let module: Archives =
         JsFuture::from(files::load("download.js")).await.map_err(JavaScriptError::new)?.unchecked_into();
     let zip = JsFuture::from(module.zip_slides(name, slides)).await.map_err(JavaScriptError::new)?;
@@ -41,7 +41,7 @@ pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), JavaScri
 }
 
 /// Offers the `img` element `image` for download. Returns `None` if the browser cannot draw it.
-pub async fn save(name: &str, image: &NodeRef) -> Option<()> {
+pub(crate) async fn save(name: &str, image: &NodeRef) -> Option<()> {
     let image: Image = image.get()?.unchecked_into();
     JsFuture::from(image.decode()).await.ok()?;
     let scale = png_scale(image.width(), image.height());

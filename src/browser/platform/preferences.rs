@@ -6,7 +6,7 @@ use super::storage::{self, use_storage};
 use yew::{hook, use_effect_with};
 
 #[derive(Clone, PartialEq)]
-pub struct Preferences {
+pub(crate) struct Preferences {
     pub theme: Theme,
     /// Whether keyboard shortcuts are enabled.
     pub shortcuts_enabled: bool,
@@ -16,7 +16,7 @@ store!(Preferences, Preferences::stored());
 
 /// The colour scheme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Theme {
+pub(crate) enum Theme {
     /// The scheme of the operating system.
     System,
     Light,
@@ -25,7 +25,7 @@ pub enum Theme {
 
 impl Theme {
     /// Returns the name that the style sheet and the storage use, or `None` for the system's scheme.
-    pub fn name(self) -> Option<&'static str> {
+    pub(crate) fn name(self) -> Option<&'static str> {
         match self {
             Theme::System => None,
             Theme::Light => Some("light"),
@@ -49,7 +49,7 @@ impl Preferences {
 }
 
 /// Applies a change that the visitor has made, and stores it unless the page is embedded.
-pub fn change(cx: &AppContext, edit: impl Fn(&mut Preferences)) {
+pub(crate) fn change(cx: &AppContext, edit: impl Fn(&mut Preferences)) {
     cx.update(&edit);
     if address::embedded() {
         return;

@@ -17,13 +17,13 @@ extern "C" {
 }
 
 /// Dispatches the event `playground-result` on the window. `www/scripts/scorm/launcher.js` describes its `detail`.
-pub fn announce(detail: &Value) {
+pub(crate) fn announce(detail: &Value) {
     let options = JSON::parse(&format!(r#"{{"detail":{detail}}}"#)).unwrap_or_default();
     let _ = window().dispatch_event(&CustomEvent::new("playground-result", &options));
 }
 
 /// Dispatches the event `playground-address` on the window. Browsers fire no event when a page changes its own URL
 /// through the History API.
-pub fn announce_address() {
+pub(crate) fn announce_address() {
     let _ = window().dispatch_event(&CustomEvent::new("playground-address", &JsValue::UNDEFINED));
 }

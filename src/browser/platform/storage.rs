@@ -33,7 +33,7 @@ extern "C" {
 
 /// How long a stored value lasts, from the shortest to the longest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Durability {
+pub(crate) enum Durability {
     /// The browser has rejected the value, so a reload loses it.
     InMemory,
     /// The value is stored, but the browser has denied the [request](ask_to_persist) not to evict it.
@@ -72,7 +72,7 @@ fn announce_change() {
 
 /// Asks the browser not to evict the stored data, once per page load, because it may prompt the visitor.
 /// [`durability`] reports the answer.
-pub fn ask_to_persist() {
+pub(crate) fn ask_to_persist() {
     if HAS_ASKED_TO_PERSIST.replace(true) {
         return;
     }
@@ -88,13 +88,13 @@ pub fn ask_to_persist() {
 }
 
 /// Returns the value last written under `key`.
-pub fn read(key: &str) -> Option<String> {
+pub(crate) fn read(key: &str) -> Option<String> {
     let fallback = MEMORY_FALLBACK.with_borrow(|fallback| fallback.get(key).cloned());
     fallback.or_else(|| window().local_storage().ok()??.get_item(key).ok()?)
 }
 
 /// Writes a value to `localStorage`, or to memory if that fails.
-pub fn write(key: &str, value: &str) {
+pub(crate) fn write(key: &str, value: &str) {
     let stored = window().local_storage().ok().flatten().is_some_and(|storage| storage.set_item(key, value).is_ok());
     MEMORY_FALLBACK.with_borrow_mut(|fallback| {
         if stored { fallback.remove(key) } else { fallback.insert(key.to_owned(), value.to_owned()) }
@@ -103,7 +103,7 @@ pub fn write(key: &str, value: &str) {
 }
 
 /// Deletes the value under `key`.
-pub fn remove(key: &str) {
+pub(crate) fn remove(key: &str) {
     MEMORY_FALLBACK.with_borrow_mut(|fallback| fallback.remove(key));
     if let Ok(Some(storage)) = window().local_storage() {
         let _ = storage.remove_item(key);
@@ -112,7 +112,7 @@ pub fn remove(key: &str) {
 }
 
 /// Returns how long the value last written under `key` lasts.
-pub fn durability(key: &str) -> Durability {
+pub(crate) fn durability(key: &str) -> Durability {
     if MEMORY_FALLBACK.with_borrow(|fallback| fallback.contains_key(key)) {
         Durability::InMemory
     } else if IS_PERSISTENCE_DENIED.get() {
@@ -123,12 +123,12 @@ pub fn durability(key: &str) -> Durability {
 }
 
 /// Reads a value from this tab's `sessionStorage`.
-pub fn read_in_tab(key: &str) -> Option<String> {
+pub(crate) fn read_in_tab(key: &str) -> Option<String> {
     window().session_storage().ok()??.get_item(key).ok()?
 }
 
 /// Writes a value to this tab's `sessionStorage`, and ignores a failure.
-pub fn write_in_tab(key: &str, value: &str) {
+pub(crate) fn write_in_tab(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().session_storage() {
         let _ = storage.set_item(key, value);
     }

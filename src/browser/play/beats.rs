@@ -11,7 +11,7 @@ use yew::prelude::*;
 const MAX_TRAIL_BEATS: usize = 6;
 
 /// Renders the button that goes to the previous beat.
-pub fn back(cx: &AppContext) -> Html {
+pub(crate) fn back(cx: &AppContext) -> Html {
     let onclick = cx.on(|cx| (cx.get::<RunHandlers>().previous)(cx));
     html! {
         <button type="button" class="beat-step" id="previous-beat" aria-label={words::BACK_BEAT}
@@ -22,7 +22,7 @@ pub fn back(cx: &AppContext) -> Html {
 }
 
 /// Renders the button that plays up to the next beat.
-pub fn next(cx: &AppContext) -> Html {
+pub(crate) fn next(cx: &AppContext) -> Html {
     let onclick = cx.on(|cx| (cx.get::<RunHandlers>().next)(cx));
     html! {
         <button type="button" class="beat-step" id="next-beat" aria-label={words::NEXT_BEAT} title={words::NEXT_BEAT}
@@ -37,7 +37,7 @@ fn arrow(path: &'static str) -> Html {
 }
 
 /// Renders the names of the beats before the current one. Later beats are omitted, so that students can predict them.
-pub fn trail(run: &Run) -> Html {
+pub(crate) fn trail(run: &Run) -> Html {
     let Some((_, earlier)) = run.narrated_beats().split_last() else { return html! {} };
     // List the newest beat first. The style sheet reverses the order and clips the oldest ones.
     let names = earlier.iter().rev().take(MAX_TRAIL_BEATS).map(|beat| html! { <li>{ beat.name.clone() }</li> });
@@ -45,7 +45,7 @@ pub fn trail(run: &Run) -> Html {
 }
 
 /// Renders the current beat for a screen without a headline. Before a slide's first beat, renders its caption.
-pub fn line(run: &Run) -> Html {
+pub(crate) fn line(run: &Run) -> Html {
     let [title_lang, text_lang] = run.options.languages.clone();
     let (title, text) = match (run.narrated_beats().last(), run.narration()) {
         (Some(beat), _) => (beat.title(), beat.details().to_owned()),

@@ -33,7 +33,7 @@ struct Description {
 /// Pauses the run and describes the part of the picture that was clicked. Returns `false` if there is none.
 ///
 /// An element describes itself with the attribute `data-description`. The entries of a log are looked up.
-pub fn describe_clicked(cx: &AppContext, event: &MouseEvent) -> bool {
+pub(crate) fn describe_clicked(cx: &AppContext, event: &MouseEvent) -> bool {
     let Some(anchor) = closest(event, "[data-description], .list > .cell, .stripes") else { return false };
     let playback = Playback::of(cx);
     let (text, commit_event) = match clicked_entry(&anchor, event) {
@@ -66,7 +66,7 @@ fn clicked_entry(element: &Element, event: &MouseEvent) -> Option<(NodeId, usize
 
 /// Renders the pop-up while the run is paused. A click or a key elsewhere closes it.
 #[component]
-pub fn DescriptionPopup() -> Html {
+pub(crate) fn DescriptionPopup() -> Html {
     let cx = use_app_context();
     let run = use_run();
     let open = use_store_value::<OpenDescription>();

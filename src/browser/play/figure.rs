@@ -23,19 +23,19 @@ use consensus_views::english::upper;
 use yew::prelude::*;
 
 /// Renders a button that opens the dialog with the type of figure that best suits the run.
-pub fn opener() -> Html {
+pub(crate) fn opener() -> Html {
     html! { <p><Opener request={Callback::from(|()| Request::default())} /></p> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct OpenerProps {
+pub(crate) struct OpenerProps {
     /// Returns the figure with which the dialog opens.
     pub request: Callback<(), Request>,
 }
 
 /// Renders a button that opens the dialog with the requested figure.
 #[component]
-pub fn Opener(OpenerProps { request }: &OpenerProps) -> Html {
+pub(crate) fn Opener(OpenerProps { request }: &OpenerProps) -> Html {
     let cx = use_app_context();
     let request = request.clone();
     let onclick = move |_| open_overlay(&cx, Overlay::Figure(request.emit(())));
@@ -43,18 +43,18 @@ pub fn Opener(OpenerProps { request }: &OpenerProps) -> Html {
 }
 
 /// Encodes an SVG document as a `data:` URL.
-pub fn svg_data_url(svg: &str) -> String {
+pub(crate) fn svg_data_url(svg: &str) -> String {
     format!("data:image/svg+xml;charset=utf-8,{}", String::from(js_sys::encode_uri_component(svg)))
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct FigureDialogProps {
+pub(crate) struct FigureDialogProps {
     pub request: Request,
 }
 
 /// Renders the dialog. It pauses the run, so that the saved files match the preview.
 #[component]
-pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
+pub(crate) fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let choices = use_state(|| Choices::new(request, &run));

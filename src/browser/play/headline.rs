@@ -49,7 +49,7 @@ const SUGGESTION_SLOTS: [SuggestionSlot; 3] = [
 ];
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct HeadlineProps {
+pub(crate) struct HeadlineProps {
     pub headline: Rc<Model>,
     /// Buttons to show after those of the run.
     pub children: Html,
@@ -75,7 +75,7 @@ pub struct HeadlineProps {
 }
 
 /// Renders the button that delivers all waiting messages, if delivery is manual (`by_hand`) and that is allowed.
-pub fn deliver_all_button(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
+pub(crate) fn deliver_all_button(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
     // `Settle` is the scenario step that delivers the waiting messages. A challenge may forbid it.
     let allowed = run.rejection(&RunAction::Step(Verb::Settle)).is_none();
     let cx = cx.clone();
@@ -88,7 +88,7 @@ pub fn deliver_all_button(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
 }
 
 /// Renders the buttons for manual delivery: one lists the waiting messages, and one delivers them all.
-pub fn delivery_buttons(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
+pub(crate) fn delivery_buttons(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
     let messages = cx.on(|cx| set_details(cx, Some(Details::Messages)));
     html! {
         if by_hand {
@@ -100,7 +100,7 @@ pub fn delivery_buttons(cx: &AppContext, run: &Run, by_hand: bool) -> Html {
 
 /// Renders the title, the explanation, the command input and the buttons.
 #[component]
-pub fn Headline(props: &HeadlineProps) -> Html {
+pub(crate) fn Headline(props: &HeadlineProps) -> Html {
     let HeadlineProps { headline, children, notice, embed, by_hand, shows_whole_text, is_detailed, field, .. } = props;
     let cx = use_app_context();
     let run = use_run();
@@ -239,7 +239,7 @@ fn byzantine_tool(cx: &AppContext, run: &Run) -> Option<Html> {
 }
 
 /// Renders the tools for node faults and partitions. A lesson or challenge restricts them to its `allowed` verbs.
-pub fn tools(cx: &AppContext, run: &Run, selected: Option<Tool>, allowed: Option<&[&str]>) -> Html {
+pub(crate) fn tools(cx: &AppContext, run: &Run, selected: Option<Tool>, allowed: Option<&[&str]>) -> Html {
     let tool_button = |(tool, name): (Tool, &'static str)| {
         let cx = cx.clone();
         let is_selected = selected == Some(tool);

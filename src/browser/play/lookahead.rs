@@ -60,7 +60,7 @@ fn status(update: Update) -> LookaheadStatus {
 }
 
 /// Renders the current valence and the step that an adversary would pick. Screen readers hear only the final result.
-pub fn line(status: &Option<LookaheadStatus>) -> Html {
+pub(crate) fn line(status: &Option<LookaheadStatus>) -> Html {
     let (busy, content) = match status {
         None => (false, html! {}),
         Some(LookaheadStatus::Waiting) => (true, html! { <span>{ words::WAITING }</span> }),
@@ -93,10 +93,10 @@ fn valence(lookahead: &LookaheadReport) -> Html {
 }
 
 /// The latest report of the search, and whether it is final.
-pub type LatestReport = Option<(Rc<LookaheadReport>, bool)>;
+pub(crate) type LatestReport = Option<(Rc<LookaheadReport>, bool)>;
 
 /// Describes how delivering `message` would change the valence.
-pub fn effect_of_delivery(found: &LatestReport, message: u32) -> Html {
+pub(crate) fn effect_of_delivery(found: &LatestReport, message: u32) -> Html {
     let mut steps = found.iter().flat_map(|(lookahead, _)| &lookahead.steps);
     let step = steps.find(|step| step.messages.contains(&message));
     let complete = found.as_ref().is_some_and(|(_, complete)| *complete);
@@ -110,7 +110,7 @@ pub fn effect_of_delivery(found: &LatestReport, message: u32) -> Html {
 }
 
 /// Lists the possible next steps other than deliveries, and how each would change the valence.
-pub fn other_steps(found: &LatestReport) -> Html {
+pub(crate) fn other_steps(found: &LatestReport) -> Html {
     let steps = found.iter().flat_map(|(lookahead, _)| &lookahead.steps).filter(|step| step.messages.is_empty());
     let line = |step: &StepReport| {
         html! { <li data-kind={step.kind.clone()}>{ words::step(&step.kind, &step.step, &step.makes) }</li> }

@@ -1,19 +1,19 @@
 //! A running cluster: its playback, picture, controls and panels.
 
-pub mod actions;
-pub mod beats;
+pub(super) mod actions;
+pub(super) mod beats;
 mod canvas;
-pub mod controls;
-pub mod description;
-pub mod figure;
-pub mod headline;
-pub mod lookahead;
-pub mod panels;
-pub mod planning;
-pub mod playback;
-pub mod print;
-pub mod printed;
-pub mod run;
-pub mod spacetime;
-pub mod stage;
-pub mod state;
+pub(super) mod controls;
+pub(super) mod description;
+pub(super) mod figure;
+pub(super) mod headline;
+pub(super) mod lookahead;
+pub(super) mod panels;
+pub(super) mod planning;
+pub(super) mod playback;
+pub(super) mod print;
+pub(super) mod printed;
+pub(super) mod run;
+pub(super) mod spacetime;
+pub(super) mod stage;
+pub(super) mod state;

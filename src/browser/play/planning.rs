@@ -13,7 +13,7 @@ const LABEL: &str = "The adversary plans its moves";
 
 /// A [`Planning`] that is under way. Clones refer to the same work.
 #[derive(Clone)]
-pub struct PlanningJob(Rc<RefCell<Planning>>);
+pub(crate) struct PlanningJob(Rc<RefCell<Planning>>);
 
 impl From<Planning> for PlanningJob {
     fn from(planning: Planning) -> PlanningJob {
@@ -22,7 +22,7 @@ impl From<Planning> for PlanningJob {
 }
 
 impl PlanningJob {
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         self.0.borrow().is_done()
     }
 }
@@ -34,7 +34,7 @@ impl PartialEq for PlanningJob {
 }
 
 /// Renders the progress of `job`, which advances while it is rendered.
-pub fn progress(job: &PlanningJob, on_done: Callback<()>, on_cancel: Callback<MouseEvent>) -> Html {
+pub(crate) fn progress(job: &PlanningJob, on_done: Callback<()>, on_cancel: Callback<MouseEvent>) -> Html {
     html! { <Progress key={Rc::as_ptr(&job.0).addr()} job={job.clone()} {on_done} {on_cancel} /> }
 }
 

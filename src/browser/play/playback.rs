@@ -57,7 +57,7 @@ fn first_session() -> Session {
 }
 
 /// Loads the home page's run into `player`, and advances it until it has a leader and some log entries.
-pub fn open_first_run(player: &mut Player) {
+pub(crate) fn open_first_run(player: &mut Player) {
     player.take(first_session());
     player.run_to(setup::OPENING_US);
     player.introduce();
@@ -65,7 +65,7 @@ pub fn open_first_run(player: &mut Player) {
 
 /// A handle to the run, for components. Clones refer to the same run.
 #[derive(Clone)]
-pub struct Playback(Rc<RefCell<Inner>>);
+pub(crate) struct Playback(Rc<RefCell<Inner>>);
 
 impl PartialEq for Playback {
     fn eq(&self, other: &Self) -> bool {
@@ -82,7 +82,7 @@ pub fn use_playback() -> Playback {
 }
 
 impl Playback {
-    pub fn of(cx: &AppContext) -> Playback {
+    pub(crate) fn of(cx: &AppContext) -> Playback {
         Playback::clone(&cx.get())
     }
 
@@ -117,13 +117,13 @@ impl Playback {
     }
 
     /// Publishes views to `subscriber` from now on.
-    pub fn subscribe(&self, subscriber: Callback<Rc<View>>) {
+    pub(crate) fn subscribe(&self, subscriber: Callback<Rc<View>>) {
         self.0.borrow_mut().subscriber = Some(subscriber);
         self.invalidate();
     }
 
     /// Changes the player, and shows the result in the next frame. `change` must not use this handle.
-    pub fn change<T>(&self, change: impl FnOnce(&mut Player) -> T) -> T {
+    pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Player) -> T) -> T {
         let result = change(self.0.borrow_mut().player_mut());
         panic_panel::remember_run(self.read(|session, _| session.recording()));
         self.invalidate();
@@ -131,63 +131,63 @@ impl Playback {
     }
 
     /// Returns an immutable copy of the player as it is now.
-    pub fn snapshot(&self) -> Rc<Player> {
+    pub(crate) fn snapshot(&self) -> Rc<Player> {
         let Inner { player, snapshot, .. } = &mut *self.0.borrow_mut();
         snapshot.get_or_insert_with(|| Rc::new(player.snapshot())).clone()
     }
 
     /// Calls `query` with the player.
-    pub fn query<T>(&self, query: impl FnOnce(&Player) -> T) -> T {
+    pub(crate) fn query<T>(&self, query: impl FnOnce(&Player) -> T) -> T {
         query(&self.0.borrow().player)
     }
 
     /// Calls `read` with the session and the simulated time on screen, in microseconds.
-    pub fn read<T>(&self, read: impl FnOnce(&Session, u64) -> T) -> T {
+    pub(crate) fn read<T>(&self, read: impl FnOnce(&Session, u64) -> T) -> T {
         self.query(|player| read(player.session(), player.shown()))
     }
 
     /// Returns the view of the current moment.
-    pub fn view(&self) -> View {
+    pub(crate) fn view(&self) -> View {
         self.0.borrow_mut().player_mut().view()
     }
 
     /// Stops publishing, which frees the subscriber.
-    pub fn unsubscribe(&self) {
+    pub(crate) fn unsubscribe(&self) {
         self.0.borrow_mut().subscriber = None;
     }
 
     /// Returns whether the player has been changed since the last view was published.
-    pub fn is_stale(&self) -> bool {
+    pub(crate) fn is_stale(&self) -> bool {
         self.0.borrow().stale
     }
 
     /// Returns the scenario of the run.
-    pub fn scenario(&self) -> Scenario {
+    pub(crate) fn scenario(&self) -> Scenario {
         self.read(|session, _| session.scenario().clone())
     }
 
     /// Returns whether the run is playing.
-    pub fn playing(&self) -> bool {
+    pub(crate) fn playing(&self) -> bool {
         self.query(Player::playing)
     }
 
     /// Plays the run.
-    pub fn play(&self) {
+    pub(crate) fn play(&self) {
         self.change(Player::play);
     }
 
     /// Pauses the run.
-    pub fn pause(&self) {
+    pub(crate) fn pause(&self) {
         self.change(Player::pause);
     }
 
     /// Pauses the run at the moment after `event` events.
-    pub fn seek(&self, event: u32) {
+    pub(crate) fn seek(&self, event: u32) {
         self.change(|player| player.seek(event));
     }
 
     /// Changes what the views contain.
-    pub fn set_options(&self, change: impl FnOnce(&mut ViewOptions)) {
+    pub(crate) fn set_options(&self, change: impl FnOnce(&mut ViewOptions)) {
         let changed = self.0.borrow_mut().player_mut().set_options(change);
         if changed {
             self.invalidate();
@@ -195,7 +195,7 @@ impl Playback {
     }
 
     /// Registers `painter` to be called in every frame. Returns the ID to pass to [`Playback::detach`].
-    pub fn attach(&self, painter: Box<dyn Paint>) -> u32 {
+    pub(crate) fn attach(&self, painter: Box<dyn Paint>) -> u32 {
         let mut inner = self.0.borrow_mut();
         inner.last_painter_id += 1;
         let id = inner.last_painter_id;
@@ -206,18 +206,18 @@ impl Playback {
     }
 
     /// Removes a painter.
-    pub fn detach(&self, id: u32) {
+    pub(crate) fn detach(&self, id: u32) {
         self.0.borrow_mut().painters.retain(|(painter_id, _)| *painter_id != id);
     }
 
     /// Reads the colours from the style sheet again, and paints.
-    pub fn reload_colours(&self) {
+    pub(crate) fn reload_colours(&self) {
         self.0.borrow_mut().palette = Palette::default();
         self.repaint();
     }
 
     /// Paints all canvases in the next frame.
-    pub fn repaint(&self) {
+    pub(crate) fn repaint(&self) {
         let mut inner = self.0.borrow_mut();
         if inner.frame_requested {
             return;
@@ -229,7 +229,7 @@ impl Playback {
 
     /// Publishes a view immediately if the last one is out of date. An off-screen iframe needs this, because it gets no
     /// animation frames.
-    pub fn publish(&self) {
+    pub(crate) fn publish(&self) {
         let inner = self.0.borrow();
         let subscriber = if inner.stale || inner.player.playing() { inner.subscriber.clone() } else { None };
         drop(inner);

@@ -7,14 +7,14 @@ use consensus_presentation::player::Player;
 use consensus_presentation::player::outcome;
 
 /// Renders the requested figure. If the visitor has chosen one node's perspective, it shows only what that node knows.
-pub fn figure(player: &Player, request: Request) -> Result<String, FigureError> {
+pub(crate) fn figure(player: &Player, request: Request) -> Result<String, FigureError> {
     let request = Request { perspective: player.perspective(), ..request };
     Ok(Figure::try_of(player.session(), player.shown(), &request)?.svg())
 }
 
 /// Renders the kind of figure that explains the run best, up to its outcome if nobody has played it. `title` overrides
 /// the default title.
-pub fn best_figure(player: &Player, state: &ScreenState, title: Option<String>) -> Result<String, FigureError> {
+pub(crate) fn best_figure(player: &Player, state: &ScreenState, title: Option<String>) -> Result<String, FigureError> {
     let request = Request { title, ..Request::default() };
     // Only the default figure, with one row of state per node, can show a single node's perspective.
     if player.perspective().is_some() {

@@ -13,21 +13,21 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct PrintedProps {
+pub(crate) struct PrintedProps {
     /// Describes the figure to draw. Called when printing starts.
     pub request: Callback<(), Request>,
 }
 
 /// Renders the print version of the nodes' rows or, in an embed, the figure that best suits the run. The figure has no
 /// title, because the page's headline is printed above it.
-pub fn rows() -> Html {
+pub(crate) fn rows() -> Html {
     let request = Callback::from(|()| Request { title: Some(String::new()), ..Request::default() });
     html! { <Printed {request} /> }
 }
 
 /// Renders the figure's container, which is empty except during printing.
 #[component]
-pub fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
+pub(crate) fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
     let cx = use_app_context();
     let container = use_node_ref();
     let playback = Playback::of(&cx);

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// The last published view. It dereferences to a copy of the player, which can be newer, for what the view lacks.
 #[derive(Clone)]
-pub struct Run {
+pub(crate) struct Run {
     pub player: Rc<Player>,
     pub view: Rc<View>,
     pub scenario: Rc<Scenario>,
@@ -21,7 +21,7 @@ pub struct Run {
 
 /// What the current screen shows and allows.
 #[derive(Clone, PartialEq)]
-pub struct RunOptions {
+pub(crate) struct RunOptions {
     /// A title that replaces that of the current beat.
     pub title: Option<String>,
     /// The languages of the title and the text, if an author has written them.
@@ -39,7 +39,7 @@ pub struct RunOptions {
 }
 
 /// The actions that depend on the screen around the run. The shell supplies them.
-pub struct RunHandlers {
+pub(crate) struct RunHandlers {
     pub next: fn(&AppContext),
     pub previous: fn(&AppContext),
     /// Takes a node that was clicked with `Tool::Pick`.
@@ -57,7 +57,7 @@ pub fn use_run() -> Run {
 }
 
 impl Run {
-    pub fn world(&self) -> &World {
+    pub(crate) fn world(&self) -> &World {
         self.session().world()
     }
 }

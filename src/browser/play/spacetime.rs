@@ -33,7 +33,7 @@ use viewport::{ViewportChange, use_clocks, use_viewport, visible_figure};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct SpacetimeDiagramProps {
+pub(crate) struct SpacetimeDiagramProps {
     /// The event to select and explain when the diagram opens.
     pub explained: Option<u32>,
     pub clocks: Option<ClockKind>,
@@ -46,7 +46,7 @@ pub struct SpacetimeDiagramProps {
 
 /// Renders the headline, the toolbar and the diagram.
 #[component]
-pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
+pub(crate) fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
     let run = use_run();
     let SpacetimeDiagramProps { clocks, cluster, logs, problem, notice, .. } = props;
     let playback = use_playback();

@@ -8,7 +8,7 @@ mod commands;
 mod inbox;
 mod known_values;
 mod legend;
-pub mod logs;
+pub(crate) mod logs;
 mod notes;
 mod orders;
 mod painter;
@@ -55,7 +55,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct StageProps {
+pub(crate) struct StageProps {
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
     /// The entries that have no column in `logs`.
@@ -202,7 +202,7 @@ const DEFAULT_FONT_SIZE: f64 = 13.5;
 
 /// Measures the available space, computes the layout and renders the stage.
 #[component]
-pub fn Stage(props: &StageProps) -> Html {
+pub(crate) fn Stage(props: &StageProps) -> Html {
     let StageProps { cluster, logs, picture, tool, violation, twins, commands, past: diagram, .. } = props;
     let cx = use_app_context();
     let stage = use_node_ref();

@@ -9,7 +9,7 @@ use consensus_simulation::scenario::{Recording, Scenario};
 use std::rc::Rc;
 
 #[derive(Clone)]
-pub struct PlayState {
+pub(crate) struct PlayState {
     pub view: Rc<View>,
     pub scenario: Rc<Scenario>,
     pub suspended: SuspendedRun,
@@ -22,7 +22,7 @@ store!(PlayState);
 
 impl PlayState {
     /// Creates the player and this store, which receives the views that the player publishes.
-    pub fn init(cx: &AppContext, autoplay: bool) {
+    pub(crate) fn init(cx: &AppContext, autoplay: bool) {
         let playback = Playback::of(cx);
         cx.stores().init(|_| PlayState {
             view: Rc::new(playback.view()),
@@ -48,7 +48,7 @@ impl PlayState {
 
 /// The status of the *look-ahead*: a model checker search for the outcomes that are still reachable.
 #[derive(Clone, Debug, PartialEq)]
-pub enum LookaheadStatus {
+pub(crate) enum LookaheadStatus {
     /// The checker has not answered yet.
     Waiting,
     /// The answer so far; the flag says whether it is complete.
@@ -59,7 +59,7 @@ pub enum LookaheadStatus {
 
 impl LookaheadStatus {
     /// Returns the answer so far, and whether it is complete.
-    pub fn found(&self) -> Option<(Rc<LookaheadReport>, bool)> {
+    pub(crate) fn found(&self) -> Option<(Rc<LookaheadReport>, bool)> {
         match self {
             LookaheadStatus::Found(lookahead, complete) => Some((lookahead.clone(), *complete)),
             LookaheadStatus::Waiting | LookaheadStatus::Failed(_) => None,
@@ -69,7 +69,7 @@ impl LookaheadStatus {
 
 /// The playground's run, saved while the visitor is on another screen.
 #[derive(Clone, Default)]
-pub struct SuspendedRun {
+pub(crate) struct SuspendedRun {
     /// `None` until the visitor has seen the playground.
     pub recording: Option<Rc<Recording>>,
     /// The link that identifies the run in the browser's history.
@@ -81,7 +81,7 @@ pub struct SuspendedRun {
 
 /// An action that waits until the FLP scheduler has planned its events.
 #[derive(Clone)]
-pub struct DeferredAction {
+pub(crate) struct DeferredAction {
     pub job: PlanningJob,
     pub resume: yew::Callback<()>,
 }

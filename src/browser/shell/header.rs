@@ -24,7 +24,7 @@ const SHARE_ICON: &str = "M9 12V1.5M5 5l4-4 4 4M2 10v7h14v-7";
 
 /// Renders the header.
 #[component]
-pub fn Header() -> Html {
+pub(crate) fn Header() -> Html {
     let cx = &use_app_context();
     let library = use_store_value::<CourseState>();
     let state = &*use_store_value::<ScreenState>();

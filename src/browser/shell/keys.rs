@@ -141,7 +141,7 @@ fn page_is_scrollable() -> bool {
 }
 
 /// Renders the dialog that lists the shortcuts, with a checkbox for whether they are `enabled`.
-pub fn keys(cx: &AppContext, enabled: bool) -> Html {
+pub(super) fn keys(cx: &AppContext, enabled: bool) -> Html {
     let onchange = cx.handler(|cx, event| {
         preferences::change(cx, |preferences| preferences.shortcuts_enabled = dom::checked(&event))
     });

@@ -8,7 +8,7 @@ const FILE: &str = "licences.txt";
 
 /// Renders a button that fetches and shows the notices, or hides them again.
 #[component]
-pub fn Licences() -> Html {
+pub(crate) fn Licences() -> Html {
     let fetched = use_state(|| None::<Result<AttrValue, LoadError>>);
     let (notices, status) = match &*fetched {
         Some(Ok(notices)) => (Some(notices), words::LICENCES_NOTE.to_owned()),

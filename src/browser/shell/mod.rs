@@ -1,7 +1,7 @@
 //! The root component, with the header, routing, search and everything else that combines the sections.
 
 mod announcer;
-pub mod app;
+pub(super) mod app;
 mod effects;
 mod focus;
 mod header;

@@ -42,7 +42,7 @@ fn edit_state(cx: &AppContext) {
 
 /// Renders the dialog.
 #[component]
-pub fn More() -> Html {
+pub(crate) fn More() -> Html {
     let cx = &use_app_context();
     let run = use_run();
     let play = use_store_value::<PlayState>();

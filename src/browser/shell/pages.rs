@@ -26,7 +26,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the current screen, or returns `None` if that screen shows a simulation.
-pub fn screen(cx: &AppContext, library: &CourseState, state: &ScreenState) -> Option<Html> {
+pub(super) fn screen(cx: &AppContext, library: &CourseState, state: &ScreenState) -> Option<Html> {
     let content = match &state.screen {
         Screen::Run | Screen::Activity(_) | Screen::Workbench(_) => return None,
         Screen::Slide(slide) => plain_slide::screen(cx, slide.plain()?, slide.deck.language.clone()),

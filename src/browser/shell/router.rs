@@ -44,14 +44,14 @@ use consensus_simulation::scenario::{RecordingError, json, library, program};
 use consensus_views::setup;
 use std::rc::Rc;
 
-pub const ROUTER: Router = Router { navigate, show_route, shown_route, save_to_history, open_screen, open_link };
+pub(super) const ROUTER: Router = Router { navigate, show_route, shown_route, save_to_history, open_screen, open_link };
 
 fn shown_route(cx: &AppContext) -> Result<Route, RecordingError> {
     Playback::of(cx).query(|player| route_of(&cx.get(), &cx.get(), player))
 }
 
 /// Returns the route of a screen. Fails if its run cannot be encoded as a link.
-pub fn route_of(state: &ScreenState, learn: &LearnState, player: &Player) -> Result<Route, RecordingError> {
+pub(super) fn route_of(state: &ScreenState, learn: &LearnState, player: &Player) -> Result<Route, RecordingError> {
     let mut route = Route { destination: state.screen.destination(), run: None, layout: state.layout };
     match (&state.screen, &state.bench) {
         (Screen::Loading(requested, _), _) => return Ok(requested.clone()),

@@ -40,14 +40,14 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
-pub struct RunScreenProps {
+pub(super) struct RunScreenProps {
     pub embed: bool,
     pub notes: help::Notes,
 }
 
 /// Renders a screen that shows a run: the headline or the activity's text, followed by the selected pane.
 #[component]
-pub fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Html {
+pub(super) fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Html {
     let cx = &use_app_context();
     let learn = use_store_value::<LearnState>();
     let state = &*use_store_value::<ScreenState>();
@@ -170,13 +170,13 @@ fn activity_header(cx: &AppContext, run: &Run, state: &ScreenState, activity: &A
 }
 
 #[derive(PartialEq, Properties)]
-pub struct PlaygroundHeaderProps {
+pub(super) struct PlaygroundHeaderProps {
     pub embed: bool,
 }
 
 /// Renders the headline with its controls and the command input.
 #[component]
-pub fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps) -> Html {
+pub(super) fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeaderProps) -> Html {
     let cx = &use_app_context();
     let play = use_store_value::<PlayState>();
     let state = &*use_store_value::<ScreenState>();
@@ -275,7 +275,7 @@ fn broken_rule(run: &Run, is_folded: bool) -> Html {
     }
 }
 
-pub const HANDLERS: RunHandlers = RunHandlers {
+pub(super) const HANDLERS: RunHandlers = RunHandlers {
     next: next_beat,
     previous: previous_beat,
     pick_node: |cx, node| give_answer(cx, Answer::Nodes(vec![node])),
@@ -283,7 +283,7 @@ pub const HANDLERS: RunHandlers = RunHandlers {
 };
 
 /// Returns the run as the components of the current screen see it.
-pub fn shown_run(state: &ScreenState, play: &PlayState, player: Rc<Player>) -> Run {
+pub(super) fn shown_run(state: &ScreenState, play: &PlayState, player: Rc<Player>) -> Run {
     let options = RunOptions {
         title: deck::slide_title(state).map(str::to_owned),
         languages: deck::languages(state, &player),

@@ -35,14 +35,14 @@ thread_local! {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct SearchProps {
+pub(super) struct SearchProps {
     pub query: String,
     pub course: Option<Rc<Course>>,
 }
 
 /// Renders the search field and the results.
 #[component]
-pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
+pub(super) fn Search(SearchProps { query, course }: &SearchProps) -> Html {
     let cx = use_app_context();
     let state = use_store_value::<ScreenState>();
     let page = use_node_ref();
@@ -253,6 +253,5 @@ fn route(target: &Target) -> Route {
                 None => route,
             }
         }
-        _ => Route::default(),
     }
 }

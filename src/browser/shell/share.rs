@@ -24,7 +24,7 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
-pub struct ShareProps {
+pub(super) struct ShareProps {
     /// Whether playback resumes when the dialog closes.
     pub playing: bool,
 }
@@ -33,7 +33,7 @@ pub struct ShareProps {
 /// beginning. The snippets embed an exercise without the user's progress, or else the current run or *position* (a
 /// cluster state that the user has typed).
 #[component]
-pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
+pub(super) fn Share(&ShareProps { playing }: &ShareProps) -> Html {
     let cx = use_app_context();
     let state = use_store_value::<ScreenState>();
     let run = use_run();
@@ -123,7 +123,7 @@ fn is_linkable_exercise(screen: &Screen) -> bool {
 }
 
 /// Renders the dialog with the link that a student hands in for a challenge.
-pub fn hand_in(state: &ScreenState, run: &Run, learn: &LearnState) -> Html {
+pub(super) fn hand_in(state: &ScreenState, run: &Run, learn: &LearnState) -> Html {
     html! {
         <Dialog key="hand-in" title={learning_words::HAND_IN_TITLE}>
             { match route_of(state, learn, run) {

@@ -21,7 +21,7 @@ use yewdux::use_store_value;
 
 /// Renders the authoring tools or the link to the editor, depending on the screen.
 #[component]
-pub fn AuthoringBar() -> Html {
+pub(crate) fn AuthoringBar() -> Html {
     let cx = &use_app_context();
     let run = use_run();
     let teach = use_store_value::<TeachState>();

@@ -34,7 +34,7 @@ const SLICE_MS: f64 = 30.0;
 const MAX_ID_PROMPT_CHARS: usize = 60;
 
 #[derive(PartialEq, Properties)]
-pub struct EditorProps {
+pub(super) struct EditorProps {
     /// The key under which the draft is stored.
     pub number: Key,
     pub draft: Draft,
@@ -66,7 +66,7 @@ impl EditContext<'_> {
 
 /// Renders the form, as soon as the runs that it needs are planned.
 #[component]
-pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
+pub(super) fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
     let cx = use_app_context();
     let plan = |_: &_| {
         let draft = draft.clone();

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 /// Renders the button, and a status line with the download's progress or error.
 #[component]
-pub fn Download() -> Html {
+pub(crate) fn Download() -> Html {
     let status = use_state(|| words::SINGLE_FILE_NOTE.to_owned());
     let onclick = {
         let status = status.clone();

@@ -14,7 +14,7 @@ const CHARS_PER_ROW: usize = 130;
 const MAX_ROWS: usize = 3;
 
 /// Renders a text area that edits the string at a JSON `pointer` in the draft.
-pub fn text_field(key: Key, label: &str, pointer: &str, max_chars: usize) -> Html {
+pub(super) fn text_field(key: Key, label: &str, pointer: &str, max_chars: usize) -> Html {
     let text = drafts::read(key).and_then(|draft| Some(draft.file.pointer(pointer)?.as_str()?.to_owned()));
     let pointer = pointer.to_owned();
     let on_input = move |text: String| edit_draft(key, Some(&pointer), |draft| draft.set(&pointer, text.into()));
@@ -22,7 +22,7 @@ pub fn text_field(key: Key, label: &str, pointer: &str, max_chars: usize) -> Htm
 }
 
 /// Renders a text area for one paragraph. Text beyond `max_chars` is flagged rather than cut off, so nothing is lost.
-pub fn typed_field(label: &str, text: String, max_chars: usize, on_input: Callback<String>) -> Html {
+pub(super) fn typed_field(label: &str, text: String, max_chars: usize, on_input: Callback<String>) -> Html {
     let content = Content::Paragraph(max_chars.div_ceil(CHARS_PER_ROW).min(MAX_ROWS));
     html! {
         <TextField class="draft-field" label={label.to_owned()} value={text} {content} {max_chars}
@@ -31,7 +31,7 @@ pub fn typed_field(label: &str, text: String, max_chars: usize, on_input: Callba
 }
 
 /// Renders a text area for one `field` of the draft's JSON `file`, with a word count if it has a word limit.
-pub fn field(key: Key, file: &Value, field: &Field) -> Html {
+pub(super) fn field(key: Key, file: &Value, field: &Field) -> Html {
     let on_input = Callback::from({
         let field = field.clone();
         move |text| edit_draft(key, Some(&field.pointer), |draft| draft.set(&field.pointer, field.value(text)))
@@ -51,12 +51,12 @@ pub fn field(key: Key, file: &Value, field: &Field) -> Html {
 }
 
 /// Renders a text area for each of `specs`.
-pub fn fields(key: Key, file: &Value, specs: &[Field]) -> Html {
+pub(super) fn fields(key: Key, file: &Value, specs: &[Field]) -> Html {
     specs.iter().map(|spec| field(key, file, spec)).collect()
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ChoiceProps {
+pub(super) struct ChoiceProps {
     pub label: &'static str,
     pub options: Vec<String>,
     pub chosen: usize,
@@ -65,7 +65,7 @@ pub struct ChoiceProps {
 
 /// Renders a drop-down menu. `chosen` is the selected index, and `choose` receives the new one.
 #[component]
-pub fn Choice(ChoiceProps { label, options, chosen, choose }: &ChoiceProps) -> Html {
+pub(super) fn Choice(ChoiceProps { label, options, chosen, choose }: &ChoiceProps) -> Html {
     let node = dom::use_selected_index(*chosen);
     let onchange = choose.reform(|event: Event| dom::selected_index(&event));
     html! {

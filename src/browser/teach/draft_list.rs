@@ -7,7 +7,7 @@ use consensus_teaching::authoring::{Draft, words};
 use yew::prelude::*;
 
 /// Renders a link to each draft's editor, and a Restore button for each removed draft.
-pub fn list() -> Html {
+pub(super) fn list() -> Html {
     let draft_card =
         |(key, draft): (Key, Draft)| card(Page::Draft(key.to_string()).into(), draft.title(), words::kind(draft.kind));
     let removed_row = |(key, draft): (Key, Draft)| {

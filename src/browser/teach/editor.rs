@@ -15,7 +15,7 @@ use consensus_teaching::outline;
 use yew::prelude::*;
 
 /// Renders the editor for the draft whose `key` is in the URL, or an error if there is no such draft.
-pub fn editor(cx: &AppContext, key: &str) -> Html {
+pub(crate) fn editor(cx: &AppContext, key: &str) -> Html {
     let Some((key, draft)) = key.parse().ok().and_then(|key| Some((key, drafts::read(key)?))) else {
         return html! { <section class="lessons"><h1 role="alert">{ words::NO_DRAFT }</h1></section> };
     };
@@ -24,7 +24,6 @@ pub fn editor(cx: &AppContext, key: &str) -> Html {
         Kind::Lesson => steps::lesson_editor(key, &draft.file),
         Kind::Slides => steps::slides_editor(cx, key, &draft.file),
         Kind::Course => html! { <course::Editor number={key} draft={std::rc::Rc::new(draft.clone())} /> },
-        _ => html! {},
     };
     html! { <section class="lessons draft">{ header(cx, key, &draft) }{ content }</section> }
 }

@@ -49,7 +49,7 @@ const EXPORT_FORMATS: [(HandoutFormat, &str, &str); 6] = [
 ];
 
 /// Renders the material's title and the export form. The form is reset whenever the material changes.
-pub fn screen(material: &Rc<Material>) -> Html {
+pub(crate) fn screen(material: &Rc<Material>) -> Html {
     html! {
         <section class="lessons hand-out">
             <p class="where">
@@ -336,7 +336,7 @@ async fn save_package(name: &str, document: &str) -> Result<JsValue, JsValue> {
 
 /// The format in which students get a handout.
 #[derive(Clone, Copy, PartialEq)]
-pub enum HandoutFormat {
+pub(crate) enum HandoutFormat {
     /// One self-contained HTML file.
     Page,
     /// A SCORM package for a learning platform.

@@ -23,13 +23,13 @@ use yew::prelude::*;
 const SLICE_MS: f64 = 30.0;
 
 #[derive(PartialEq, Properties)]
-pub struct MarksProps {
+pub(crate) struct MarksProps {
     pub class: Rc<Class>,
 }
 
 /// Renders the menus that select the assignment and the table's columns, followed by the marks.
 #[component]
-pub fn Marks(MarksProps { class }: &MarksProps) -> Html {
+pub(crate) fn Marks(MarksProps { class }: &MarksProps) -> Html {
     let assignment_index = use_state_eq(|| class.first_choice());
     let onchange = dom::bind(&assignment_index, |event| dom::value(event).parse().ok());
     let option = |index: usize| {

@@ -2,7 +2,7 @@
 
 mod plans;
 
-pub use plans::Plans;
+pub(crate) use plans::Plans;
 
 use super::actions::course::edit_copy;
 use super::actions::drafts::{begin_authoring, open_draft};
@@ -24,7 +24,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// Renders the page that lists the lecturer's drafts and offers to create one.
-pub fn material(cx: &AppContext, course: Option<&Course>) -> Html {
+pub(crate) fn material(cx: &AppContext, course: Option<&Course>) -> Html {
     let new_course = cx.on(|cx| open_draft(cx, outline::new_course()));
     let built_in_course = if courses::is_custom() { None } else { course };
     html! {
@@ -76,7 +76,7 @@ fn copy_form(cx: &AppContext, built_in_course: Option<&Course>) -> Html {
 }
 
 /// Renders the page on which the lecturer opens a table of students' answers for marking.
-pub fn marking(cx: &AppContext) -> Html {
+pub(crate) fn marking(cx: &AppContext) -> Html {
     if address::is_students_copy() {
         return html! {
             <section class="lessons">
@@ -96,7 +96,7 @@ pub fn marking(cx: &AppContext) -> Html {
 }
 
 /// Renders the lecturer's Open button, which accepts every supported file type.
-pub fn open_button(cx: &AppContext, class: &'static str) -> Html {
+pub(crate) fn open_button(cx: &AppContext, class: &'static str) -> Html {
     let open = cx.handler(|cx, bytes: Vec<u8>| spawn_action(cx, async move |cx| open_file(cx, &bytes).await));
     html! {
         <OpenBytes label={sections::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt"

@@ -10,7 +10,7 @@ use consensus_teaching::practice::{Kind, Question};
 use yew::prelude::*;
 
 /// Renders the handout. The answers are on a separate sheet, which is printed only if the user expands it.
-pub fn page(course: &Course) -> Html {
+pub(super) fn page(course: &Course) -> Html {
     let mut slides = Vec::new();
     let mut answers = Vec::new();
     for deck in course.scenarios.iter().chain(&course.decks) {

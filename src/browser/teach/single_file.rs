@@ -30,7 +30,7 @@ async fn load_module() -> Result<Download, JavaScriptError> {
 }
 
 /// Downloads the playground without a lecturer's course.
-pub async fn save() -> Result<(), JavaScriptError> {
+pub(super) async fn save() -> Result<(), JavaScriptError> {
     let saving = load_module().await?.save();
     JsFuture::from(saving).await.map_err(JavaScriptError::new)?;
     Ok(())
@@ -38,7 +38,7 @@ pub async fn save() -> Result<(), JavaScriptError> {
 
 /// Downloads the students' copy of a course, as one HTML file or, if `folder` is set, as a zipped folder. Returns the
 /// file name.
-pub async fn save_course(course: &Draft, folder: bool) -> Result<String, JavaScriptError> {
+pub(super) async fn save_course(course: &Draft, folder: bool) -> Result<String, JavaScriptError> {
     let json = course.file.to_string();
     // The download must include the built-in files that the course refers to.
     let locations = names(&course.file).into_iter().flat_map(|name| name.locations());
@@ -50,6 +50,6 @@ pub async fn save_course(course: &Draft, folder: bool) -> Result<String, JavaScr
 }
 
 /// Extracts the course's JSON from a file that [`save_course`] produced. Returns `None` if the file has no course.
-pub async fn course_in(bytes: &[u8]) -> Result<Option<String>, JavaScriptError> {
+pub(super) async fn course_in(bytes: &[u8]) -> Result<Option<String>, JavaScriptError> {
     Ok(load_module().await?.course_in(bytes))
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct TableColumnsProps {
+pub(super) struct TableColumnsProps {
     pub table: Rc<Table>,
     /// The table with its automatically detected roles. If a role spans several columns, that combination remains an
     /// option.
@@ -18,7 +18,7 @@ pub struct TableColumnsProps {
 
 /// Renders a menu for each role, collapsed unless a role is ambiguous. Renders nothing for a single-column table.
 #[component]
-pub fn TableColumns(TableColumnsProps { table, guessed, choose }: &TableColumnsProps) -> Html {
+pub(super) fn TableColumns(TableColumnsProps { table, guessed, choose }: &TableColumnsProps) -> Html {
     let role_menu = |role: Role| {
         let is_ambiguous = !table.ambiguous_columns(role).is_empty();
         let selected = if is_ambiguous { &[] } else { table.taken(role) };

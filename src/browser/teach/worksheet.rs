@@ -29,7 +29,7 @@ use yew::prelude::*;
 const POINTS: NumberFormat = NumberFormat::whole(1, 100_000_000).with_decimals(2);
 
 #[derive(PartialEq, Properties)]
-pub struct ResultsProps {
+pub(super) struct ResultsProps {
     /// The file from which the table was read.
     pub file: Option<Rc<[u8]>>,
     pub table: Rc<Table>,
@@ -60,7 +60,7 @@ impl<'a> Grading<'a> {
 
 /// Renders the totals, the grading options, the download buttons and the table of students.
 #[component]
-pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -> Html {
+pub(super) fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -> Html {
     let parsed =
         use_memo((), |()| (Submissions::of(table), Worksheet::parse(file.as_deref().unwrap_or_default(), table)));
     let (submissions, worksheet) = &*parsed;

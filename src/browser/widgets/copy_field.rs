@@ -12,7 +12,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Renders snippets that embed `link` as a `<consensus-playground>` and as an iframe. `link` starts with `?` or `#`.
-pub fn embed_snippets(link: &str, has_controls: bool) -> Html {
+pub(crate) fn embed_snippets(link: &str, has_controls: bool) -> Html {
     let (attribute, parameter) = if has_controls { (" controls", "&controls=1") } else { ("", "") };
     let page = address::public_page();
     let (folder, file) = page.rsplit_once('/').unwrap_or_default();
@@ -46,7 +46,7 @@ fn is_web_index(folder: &str, file: &str) -> bool {
 }
 
 /// Renders a `<consensus-playground>` snippet that contains the user's JSON file inline.
-pub fn file_embedding(label: &'static str, json: &str) -> Html {
+pub(crate) fn file_embedding(label: &'static str, json: &str) -> Html {
     let page = address::public_page();
     let site = page.rsplit_once('/').filter(|(folder, file)| is_web_index(folder, file));
     let folder = site.map_or("playground", |(folder, _)| folder);
@@ -68,12 +68,12 @@ pub fn file_embedding(label: &'static str, json: &str) -> Html {
 }
 
 /// Renders the address of a route in a field, with a button that copies it.
-pub fn link_field(label: &'static str, route: &Route) -> Html {
+pub(crate) fn link_field(label: &'static str, route: &Route) -> Html {
     file_offer(route).unwrap_or_else(|| html! { <CopyField {label} text={address::shareable_url(route)} /> })
 }
 
 /// Does the same as [`link_field`] for a link that a student hands in.
-pub fn answer_field(label: &'static str, route: &Route) -> Html {
+pub(crate) fn answer_field(label: &'static str, route: &Route) -> Html {
     let local_file_note = learning_words::HAND_IN_FROM_DISK;
     file_offer(route)
         .unwrap_or_else(|| html! { <CopyField {label} text={address::shareable_url(route)} {local_file_note} /> })

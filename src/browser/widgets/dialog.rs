@@ -7,7 +7,7 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct DialogProps {
+pub(crate) struct DialogProps {
     pub title: AttrValue,
     pub children: Html,
 }
@@ -15,7 +15,7 @@ pub struct DialogProps {
 /// Renders a dialog that is open while it is mounted. A function that returns a `Dialog` must give it a key.
 /// Otherwise Yew reuses the previous dialog's component, and the effect that opens it does not run again.
 #[component]
-pub fn Dialog(DialogProps { title, children }: &DialogProps) -> Html {
+pub(crate) fn Dialog(DialogProps { title, children }: &DialogProps) -> Html {
     let cx = use_app_context();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {

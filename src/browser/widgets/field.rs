@@ -39,7 +39,7 @@ extern "C" {
 
 /// What a field holds, which selects its element and the keyboard of a phone.
 #[derive(Clone, Copy, Default, PartialEq)]
-pub enum Content {
+pub(crate) enum Content {
     #[default]
     Line,
     /// Prose without line breaks, in a text area with this many rows.
@@ -52,7 +52,7 @@ pub enum Content {
 
 /// When a field reports a valid text.
 #[derive(Clone, Copy, Default, PartialEq)]
-pub enum Report {
+pub(crate) enum Report {
     #[default]
     WhileTyping,
     /// When the field is left or Enter is pressed, for a value that takes effect at once.
@@ -60,10 +60,10 @@ pub enum Report {
 }
 
 /// Returns the standard form of a text, or the message that says what is allowed.
-pub type Validator = Callback<String, Result<String, AttrValue>>;
+pub(crate) type Validator = Callback<String, Result<String, AttrValue>>;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct TextFieldProps {
+pub(crate) struct TextFieldProps {
     pub label: AttrValue,
     pub value: AttrValue,
     /// Receives valid texts, in their standard form.
@@ -98,7 +98,7 @@ pub struct TextFieldProps {
 
 /// Renders a labelled text field. In a list whose length can change, every field needs a key.
 #[component]
-pub fn TextField(props: &TextFieldProps) -> Html {
+pub(crate) fn TextField(props: &TextFieldProps) -> Html {
     let node = use_node_ref();
     let own_error = use_state_eq(|| None::<AttrValue>);
     let notes_id =
@@ -160,7 +160,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
 }
 
 /// Renders the error of a field or a menu, if there is one.
-pub fn error_message(error: Option<&AttrValue>) -> Html {
+pub(crate) fn error_message(error: Option<&AttrValue>) -> Html {
     html! {
         if let Some(message) = error {
             <p class="field-error" role="alert">{ message }</p>
@@ -169,7 +169,7 @@ pub fn error_message(error: Option<&AttrValue>) -> Html {
 }
 
 /// Returns whether all fields are valid, and otherwise focuses the first invalid one. A `<form>` does this by itself.
-pub fn check_fields() -> bool {
+pub(crate) fn check_fields() -> bool {
     let invalid = dom::find::<HtmlElement>(".form-field :invalid");
     let are_valid = invalid.is_none();
     dom::focus(invalid);
@@ -244,13 +244,13 @@ impl Editor {
 }
 
 /// Returns the properties of a field for a number, for use as in `<TextField id="count" ..number(…) />`.
-pub fn number(label: &str, format: NumberFormat, value: u64, on_change: Callback<u64>) -> TextFieldProps {
+pub(crate) fn number(label: &str, format: NumberFormat, value: u64, on_change: Callback<u64>) -> TextFieldProps {
     let field = parsed(label, value, on_change, move |text| format.parse(text), move |value| format.print(value));
     TextFieldProps { content: keyboard_for(format), ..field }
 }
 
 /// Returns the properties of a field for a number that can be left empty.
-pub fn optional_number(
+pub(crate) fn optional_number(
     label: &str,
     format: NumberFormat,
     value: Option<u64>,
@@ -262,7 +262,12 @@ pub fn optional_number(
 }
 
 /// Returns the properties of a field for a range. It gets the full keyboard, because a phone's keypad has no hyphen.
-pub fn range(label: &str, format: NumberFormat, value: (u64, u64), on_change: Callback<(u64, u64)>) -> TextFieldProps {
+pub(crate) fn range(
+    label: &str,
+    format: NumberFormat,
+    value: (u64, u64),
+    on_change: Callback<(u64, u64)>,
+) -> TextFieldProps {
     parsed(label, value, on_change, move |text| format.parse_range(text), move |range| format.print_range(range))
 }
 
@@ -294,7 +299,7 @@ fn parsed<T: 'static>(
 }
 
 #[derive(PartialEq, Properties)]
-pub struct PromptProps {
+pub(crate) struct PromptProps {
     pub label: AttrValue,
     pub button: &'static str,
     pub on_submit: Callback<String>,
@@ -310,7 +315,7 @@ pub struct PromptProps {
 
 /// Renders a form with one text field and a button.
 #[component]
-pub fn Prompt(PromptProps { label, button, on_submit, validate, initial, content, id }: &PromptProps) -> Html {
+pub(crate) fn Prompt(PromptProps { label, button, on_submit, validate, initial, content, id }: &PromptProps) -> Html {
     let text = use_state(|| initial.clone());
     let value = (*text).clone();
     let onsubmit = on_submit.reform({

@@ -10,7 +10,7 @@ use web_sys::{File, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct OpenFileProps {
+pub(crate) struct OpenFileProps {
     pub label: &'static str,
     /// The file types that the picker offers, as in the HTML `accept` attribute.
     pub accept: &'static str,
@@ -22,7 +22,7 @@ pub struct OpenFileProps {
 
 /// Renders a button that reads one file as text. Errors appear in the page's notice.
 #[component]
-pub fn OpenFile(OpenFileProps { label, accept, max_bytes, open }: &OpenFileProps) -> Html {
+pub(crate) fn OpenFile(OpenFileProps { label, accept, max_bytes, open }: &OpenFileProps) -> Html {
     let cx = use_app_context();
     let open = open.clone();
     let open = Callback::from(move |bytes: Vec<u8>| match input::text(&bytes) {
@@ -33,7 +33,7 @@ pub fn OpenFile(OpenFileProps { label, accept, max_bytes, open }: &OpenFileProps
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct OpenBytesProps {
+pub(crate) struct OpenBytesProps {
     pub label: &'static str,
     /// The file types that the picker offers, as in the HTML `accept` attribute.
     pub accept: &'static str,
@@ -48,7 +48,7 @@ pub struct OpenBytesProps {
 
 /// Renders a button that reads one file as bytes. Errors appear in the page's notice.
 #[component]
-pub fn OpenBytes(OpenBytesProps { label, accept, max_bytes, open, class }: &OpenBytesProps) -> Html {
+pub(crate) fn OpenBytes(OpenBytesProps { label, accept, max_bytes, open, class }: &OpenBytesProps) -> Html {
     let cx = use_app_context();
     let open = open.clone();
     let open = Callback::from(move |files: Files| match files {
@@ -60,7 +60,7 @@ pub fn OpenBytes(OpenBytesProps { label, accept, max_bytes, open, class }: &Open
 
 /// The reason why the selected files could not be read.
 #[derive(Debug, thiserror::Error)]
-pub enum ReadError {
+pub(crate) enum ReadError {
     /// The browser failed to read a file.
     #[error("{}", labels::NOT_READ)]
     Unreadable,
@@ -69,10 +69,10 @@ pub enum ReadError {
 }
 
 /// The name and contents of each selected file, or the reason why they could not be read.
-pub type Files = Result<Vec<(String, Vec<u8>)>, ReadError>;
+pub(crate) type Files = Result<Vec<(String, Vec<u8>)>, ReadError>;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct OpenFilesProps {
+pub(crate) struct OpenFilesProps {
     pub label: &'static str,
     pub accept: &'static str,
     /// The maximum total size of the files, in bytes.
@@ -85,7 +85,7 @@ pub struct OpenFilesProps {
 
 /// Renders a button that reads one or more files, and leaves error handling to the `open` callback.
 #[component]
-pub fn OpenFiles(OpenFilesProps { label, accept, max_bytes, class, multiple, open }: &OpenFilesProps) -> Html {
+pub(crate) fn OpenFiles(OpenFilesProps { label, accept, max_bytes, class, multiple, open }: &OpenFilesProps) -> Html {
     let input = use_node_ref();
     let open_picker = use_app_context().on_with(input.clone(), |_, input| {
         if let Some(input) = input.cast::<HtmlElement>() {

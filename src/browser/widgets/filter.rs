@@ -11,14 +11,14 @@ use yew::prelude::*;
 
 impl Filter {
     /// Returns whether an item with this scenario and these topics matches. An empty field matches everything.
-    pub fn passes(&self, scenario: &Scenario, topics: impl FnOnce() -> Vec<&'static Topic>) -> bool {
+    pub(crate) fn passes(&self, scenario: &Scenario, topics: impl FnOnce() -> Vec<&'static Topic>) -> bool {
         (self.protocol.is_empty() || self.protocol == scenario.protocol.id)
             && (self.topic.is_empty() || topics().iter().any(|topic| topic.id == self.topic))
     }
 }
 
 /// Renders both menus, and the number of matches (`shown` of `total`). A change navigates to `page(new_filter)`.
-pub fn menus(cx: &AppContext, filter: &Filter, page: fn(Filter) -> Page, [shown, total]: [usize; 2]) -> Html {
+pub(crate) fn menus(cx: &AppContext, filter: &Filter, page: fn(Filter) -> Page, [shown, total]: [usize; 2]) -> Html {
     let menu =
         |label: &'static str, options: Vec<(&'static str, &'static str)>, field: fn(&mut Filter) -> &mut String| {
             let (cx, filter) = (cx.clone(), filter.clone());

@@ -16,7 +16,7 @@ const POPUP_ID: &str = "open-entry";
 const MARGIN: f64 = 8.0;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ExplainedProps {
+pub(crate) struct ExplainedProps {
     pub text: AttrValue,
     /// The preceding text. Terms that occur in it are not highlighted again.
     #[prop_or_default]
@@ -25,7 +25,7 @@ pub struct ExplainedProps {
 
 /// Renders a text with its glossary terms as buttons. For text inside a button, use [`Terms`] instead.
 #[component]
-pub fn Explained(ExplainedProps { text, before }: &ExplainedProps) -> Html {
+pub(crate) fn Explained(ExplainedProps { text, before }: &ExplainedProps) -> Html {
     // With these keys, a term keeps its element and the focus while the text around it changes.
     let mut previous_term_id = "";
     let pieces = glossary::mark(text, before).into_iter().map(|piece| match piece.entry {
@@ -39,13 +39,13 @@ pub fn Explained(ExplainedProps { text, before }: &ExplainedProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct TermsProps {
+pub(crate) struct TermsProps {
     pub text: AttrValue,
 }
 
 /// Lists a text's glossary terms on a separate line. Clickable cards need this, because buttons cannot be nested.
 #[component]
-pub fn Terms(TermsProps { text }: &TermsProps) -> Html {
+pub(crate) fn Terms(TermsProps { text }: &TermsProps) -> Html {
     let entries = glossary::terms(text);
     html! {
         if !entries.is_empty() {
@@ -67,7 +67,7 @@ fn term(entry: &'static Entry, text: &str) -> Html {
 
 /// Returns the element to focus after a change of `text` has removed or moved the focused `old_term`. That is the same
 /// term if it still occurs, or else `text` itself, so that Tab continues from there.
-pub fn successor(old_term: &Element, text: &Element) -> Element {
+pub(crate) fn successor(old_term: &Element, text: &Element) -> Element {
     let id = old_term.get_attribute("data-term").unwrap_or_default();
     text.query_selector(&format!("[data-term='{id}']")).ok().flatten().unwrap_or_else(|| {
         let _ = text.set_attribute("tabindex", "-1");
@@ -78,7 +78,7 @@ pub fn successor(old_term: &Element, text: &Element) -> Element {
 /// Renders the page's single pop-up, which defines the clicked or focused term. It stays open if that term disappears,
 /// so that the user can finish reading.
 #[component]
-pub fn OpenEntry() -> Html {
+pub(crate) fn OpenEntry() -> Html {
     let node = use_node_ref();
     let term = use_state_eq(|| None::<Element>);
     use_effect_with((), {
@@ -172,12 +172,12 @@ fn toggled(term: Element, open_term: Option<Element>) -> Option<Element> {
 }
 
 /// Returns the nearest element around the target of `event` that matches `selector`.
-pub fn closest(event: &Event, selector: &str) -> Option<Element> {
+pub(crate) fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 
 /// Positions the pop-up below its term, or above it if there is no space below.
-pub fn position_popup(popup: &Element, term: &Element) {
+pub(crate) fn position_popup(popup: &Element, term: &Element) {
     if !term.is_connected() {
         return;
     }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use yewdux::use_selector;
 
 #[derive(PartialEq, Properties)]
-pub struct LinkProps {
+pub(crate) struct LinkProps {
     pub to: Route,
     #[prop_or_default]
     pub class: Option<&'static str>,
@@ -38,7 +38,7 @@ impl IntoPropValue<Route> for Destination {
 
 /// Renders a link that navigates without reloading the page.
 #[component]
-pub fn Link(LinkProps { to, class, id, title, current, children }: &LinkProps) -> Html {
+pub(crate) fn Link(LinkProps { to, class, id, title, current, children }: &LinkProps) -> Html {
     let cx = use_app_context();
     let route = to.clone();
     // An embed keeps the content that its host page set, so its links open in a new tab.
@@ -60,13 +60,13 @@ pub fn Link(LinkProps { to, class, id, title, current, children }: &LinkProps) -
 }
 
 /// Renders a list item that links to a screen, with a title and a description.
-pub fn card(to: Route, title: &str, description: &str) -> Html {
+pub(crate) fn card(to: Route, title: &str, description: &str) -> Html {
     html! { <li><Link class="card" {to}><b>{ title }</b><span>{ description }</span></Link></li> }
 }
 
 /// Renders a link to a `page` of the manual. The single-file build has no such pages, so there the link searches the
 /// manual's text for `query`.
-pub fn manual(page: &str, query: &str, class: &'static str, label: Html) -> Html {
+pub(crate) fn manual(page: &str, query: &str, class: &'static str, label: Html) -> Html {
     match address::manual(page) {
         Some(href) => html! { <a {class} {href} target={address::embedded().then_some("_blank")}>{ label }</a> },
         None => html! { <Link {class} to={Page::Search(query.to_owned())}>{ label }</Link> },

@@ -1,12 +1,12 @@
 //! Small components that several sections use.
 
-pub mod copy_field;
-pub mod dialog;
-pub mod field;
-pub mod file;
-pub mod filter;
-pub mod glossary;
-pub mod link;
-pub mod notice;
-pub mod paste_box;
-pub mod symbols;
+pub(super) mod copy_field;
+pub(super) mod dialog;
+pub(super) mod field;
+pub(super) mod file;
+pub(super) mod filter;
+pub(super) mod glossary;
+pub(super) mod link;
+pub(super) mod notice;
+pub(super) mod paste_box;
+pub(super) mod symbols;

@@ -22,7 +22,7 @@ pub fn use_notice(cx: &AppContext, notice: &Option<Notice>) {
 }
 
 /// Renders the result of the user's last action. Errors and warnings are alerts with a close button.
-pub fn notice_line(cx: &AppContext, notice: &Notice) -> Html {
+pub(crate) fn notice_line(cx: &AppContext, notice: &Notice) -> Html {
     let (class, role, message) = match notice {
         Notice::Done(message) => ("notice", None, message),
         Notice::Error(message) | Notice::Warning(message) => ("notice refused", Some("alert"), message),

@@ -21,7 +21,7 @@ extern "C" {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct PasteBoxProps {
+pub(crate) struct PasteBoxProps {
     pub label: &'static str,
     pub text: UseStateHandle<String>,
     /// Is called when the user types, which outdates the verdict.
@@ -32,7 +32,7 @@ pub struct PasteBoxProps {
 
 /// Renders the text box and its button.
 #[component]
-pub fn PasteBox(PasteBoxProps { label, text, edit, check }: &PasteBoxProps) -> Html {
+pub(crate) fn PasteBox(PasteBoxProps { label, text, edit, check }: &PasteBoxProps) -> Html {
     use_effect_with((text.setter(), check.clone()), |(text, check)| {
         let text = text.clone();
         let check = check.clone();

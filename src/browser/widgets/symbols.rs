@@ -4,7 +4,7 @@ use consensus_views::colour::Label;
 use yew::prelude::*;
 
 /// Renders the last column of a row: what the node has decided.
-pub fn decision(decided: &Option<Label>) -> Html {
+pub(crate) fn decision(decided: &Option<Label>) -> Html {
     html! {
         <div class="decision">
             if let Some(decided) = decided {
@@ -15,18 +15,18 @@ pub fn decision(decided: &Option<Label>) -> Html {
 }
 
 /// Renders a value in its colour. The CSS `class` shows whether it is decided.
-pub fn value(label: &Label, class: &'static str) -> Html {
+pub(crate) fn value(label: &Label, class: &'static str) -> Html {
     html! { <span class={classes!("value", format!("own-{}", label.colour), class)}>{ label.text.to_string() }</span> }
 }
 
 /// Returns the CSS class for a command's colour. `None` stands for a no-op, which has a class of its own.
-pub fn colour_class(colour: Option<u8>) -> String {
+pub(crate) fn colour_class(colour: Option<u8>) -> String {
     colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"))
 }
 
 /// An icon for a kind of message or reply.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Mark {
+pub(crate) enum Mark {
     /// A tick, for a positive reply.
     Yes,
     /// A cross, for a rejection.
@@ -40,7 +40,7 @@ pub enum Mark {
 }
 
 /// Draws an icon. Screen readers skip it, so the caller must provide visible or hidden text.
-pub fn mark(mark: Mark) -> Html {
+pub(crate) fn mark(mark: Mark) -> Html {
     let (class, shape) = match mark {
         Mark::Yes => ("mark yes", html! { <><circle r="11" /><path d="M-5 0l3.5 4L5-4" /></> }),
         Mark::Ask => (
@@ -58,7 +58,7 @@ pub fn mark(mark: Mark) -> Html {
 }
 
 /// Renders progress towards a quorum as `need` dots, of which the first `have` are filled.
-pub fn quorum_dots(have: usize, need: usize) -> Html {
+pub(crate) fn quorum_dots(have: usize, need: usize) -> Html {
     let dot = |i: usize| html! { <i class={classes!((i >= have).then_some("lacks"))}></i> };
     html! {
         <span class="count-of" aria-hidden="true">{ for (0..need).map(dot) }</span>

@@ -34,7 +34,7 @@ use consensus_workbench::words::not_loaded;
 use std::rc::Rc;
 
 /// Opens the workbench with the program in `shared_run` (a link or a scenario file), or else with the draft.
-pub fn enter_workbench(cx: &AppContext, screen: Screen, shared_run: Option<String>) {
+pub(crate) fn enter_workbench(cx: &AppContext, screen: Screen, shared_run: Option<String>) {
     let (key, screen) = match screen {
         Screen::Workbench(ref key) => (key.clone(), screen),
         Screen::Slide(_) => (String::new(), screen),
@@ -171,7 +171,7 @@ fn open_program(cx: &AppContext, shared_run: String, code: &str) {
 }
 
 /// Performs the action of a button in the workbench's header.
-pub fn take_offer(cx: &AppContext, offer: &Offer) {
+pub(crate) fn take_offer(cx: &AppContext, offer: &Offer) {
     match offer {
         Offer::Agree => {
             let Some(shared_run) = current_bench(cx).guest.clone() else { return };
@@ -190,7 +190,7 @@ pub fn take_offer(cx: &AppContext, offer: &Offer) {
 }
 
 /// Runs the exercise's tests or, without an exercise, the model checker and random walks.
-pub fn check_code(cx: &AppContext) {
+pub(crate) fn check_code(cx: &AppContext) {
     test_code(cx, if current_bench(cx).task.exercise.is_some() { Scope::Grade } else { Scope::Check });
 }
 
@@ -226,7 +226,7 @@ fn on_code_edited(cx: &AppContext, code: String) {
 }
 
 /// Shows the stored draft, if the editor holds the draft and another tab has changed it.
-pub fn follow_stored_draft(cx: &AppContext) {
+pub(crate) fn follow_stored_draft(cx: &AppContext) {
     let bench = current_bench(cx);
     if bench.guest.is_none() && Work::of(&bench.task.key).code.is_some_and(|stored| !bench.shows(&stored)) {
         show_draft(cx);
@@ -240,7 +240,7 @@ fn note_if_run_is_outdated(cx: &AppContext) {
 }
 
 /// Replaces the draft, and archives the previous one. Runs the new code if it needs no consent.
-pub fn replace_draft(cx: &AppContext, code: &str, trust: Trust) {
+pub(crate) fn replace_draft(cx: &AppContext, code: &str, trust: Trust) {
     if current_bench(cx).guest.is_some() {
         show_draft(cx);
     }

@@ -47,7 +47,10 @@ extern "C" {
 }
 
 /// Loads both modules, installs the interpreter, and returns a new editor. An error is a message for the user.
-pub async fn load(on_edit: impl Fn(String) + 'static, on_run: impl Fn() + 'static) -> Result<Editor, JavaScriptError> {
+pub(super) async fn load(
+    on_edit: impl Fn(String) + 'static,
+    on_run: impl Fn() + 'static,
+) -> Result<Editor, JavaScriptError> {
     let requests =
         Array::of3(&files::load("editor.js"), &files::load("interpreter.js"), &files::file("interpreter.wasm"));
     let loaded: Array = JsFuture::from(Promise::all(&requests)).await.map_err(JavaScriptError::new)?.unchecked_into();

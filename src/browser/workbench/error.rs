@@ -6,7 +6,7 @@ use consensus_workbench::ExerciseError;
 
 /// The reason why an exercise, or the editor for it, could not be loaded.
 #[derive(Debug, thiserror::Error)]
-pub enum TaskError {
+pub(crate) enum TaskError {
     #[error("This browser knows no exercise “{key}”. Choose one under Exercises, or open its file there.")]
     UnknownExercise { key: String },
     #[error("“{url}” could not be loaded. Check the address: the file must be on the same site as the playground.")]

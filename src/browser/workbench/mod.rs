@@ -1,13 +1,13 @@
 //! The editor in which a visitor writes a protocol in JavaScript and tests it.
 
-pub mod actions;
+pub(super) mod actions;
 mod editor;
 mod error;
-pub mod model;
+pub(super) mod model;
 mod reports;
-pub mod screen;
-pub mod state;
+pub(super) mod screen;
+pub(super) mod state;
 mod summary;
-pub mod task;
+pub(super) mod task;
 mod trials;
 mod words;

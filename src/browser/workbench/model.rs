@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 /// The open task, the code in the editor, and its test results.
 #[derive(Clone)]
-pub struct Workbench {
+pub(crate) struct Workbench {
     pub editor: Editor,
     pub task: Rc<Task>,
     /// The current text of the editor.
@@ -36,7 +36,7 @@ pub(super) struct Document {
 
 /// Whether code that is loaded into the editor may run without asking.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Trust {
+pub(crate) enum Trust {
     Trusted,
     /// The code runs at once only if the visitor has run or approved it before.
     Untrusted,
@@ -44,7 +44,7 @@ pub enum Trust {
 
 /// A status line below the editor.
 #[derive(Clone)]
-pub enum Note {
+pub(crate) enum Note {
     Text(String),
     /// The draft has just been replaced. Holds the previous code, so that the visitor can restore it.
     Replaced(String),
@@ -72,14 +72,14 @@ impl Workbench {
     }
 
     /// Returns whether the editor holds `code`, ignoring line endings, which the editor normalizes.
-    pub fn shows(&self, code: &str) -> bool {
+    pub(crate) fn shows(&self, code: &str) -> bool {
         code.replace("\r\n", "\n").replace('\r', "\n") == self.code
     }
 }
 
 /// The state of testing for the program in the editor.
 #[derive(Clone, Default)]
-pub struct TestState {
+pub(crate) struct TestState {
     /// Incremented to cancel the running test, which stops as soon as it sees a different value.
     pub(super) generation: u32,
     /// Whether the Run button reuses the nodes, network and faults of the current run.
@@ -92,7 +92,7 @@ pub struct TestState {
 
 impl TestState {
     /// Returns the initial state for another program. It keeps the generation, so cancelled tests stay cancelled.
-    pub fn fresh(&self) -> TestState {
+    pub(crate) fn fresh(&self) -> TestState {
         TestState { generation: self.generation, ..TestState::default() }
     }
 }

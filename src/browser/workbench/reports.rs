@@ -38,7 +38,7 @@ struct FailureReport<'a> {
 }
 
 /// Highlights the handler of the current step in the editor, and reports a failure that playback has reached.
-pub fn follow_stage(cx: &AppContext, steps: &Steps) {
+pub(super) fn follow_stage(cx: &AppContext, steps: &Steps) {
     let bench = current_bench(cx);
     let Some(code) = running_code(cx) else { return };
     let failure = Playback::of(cx).read(|session, _| session.world().failure());
@@ -69,7 +69,7 @@ fn highlight_handler(cx: &AppContext, steps: &Steps, error_line: Option<u32>) {
 }
 
 /// Clears the stage, and reports why `code` fails to load.
-pub fn show_code_error(cx: &AppContext, ProgramFailure { sentence, line }: &ProgramFailure, code: &str) {
+pub(super) fn show_code_error(cx: &AppContext, ProgramFailure { sentence, line }: &ProgramFailure, code: &str) {
     let bench = current_bench(cx);
     clear_stage(cx, bench.guest.as_deref());
     save_to_history(cx);
@@ -85,13 +85,13 @@ pub fn show_code_error(cx: &AppContext, ProgramFailure { sentence, line }: &Prog
 }
 
 /// Shows `summary` in the header and scrolls to it, because it may be off screen in a narrow window.
-pub fn announce_summary(cx: &AppContext, summary: Summary) {
+pub(super) fn announce_summary(cx: &AppContext, summary: Summary) {
     set_summary(cx, summary);
     dom::reveal(".bench > .headline".to_owned());
 }
 
 /// Reports a pass, and stores it if the visitor's own code has solved the exercise.
-pub fn show_passed_trial(cx: &AppContext, verdict: Verdict, scope: Scope, code: &str) {
+pub(super) fn show_passed_trial(cx: &AppContext, verdict: Verdict, scope: Scope, code: &str) {
     let bench = current_bench(cx);
     let solves_exercise = scope == Scope::Grade && bench.guest.is_none();
     if solves_exercise {
@@ -108,7 +108,7 @@ pub fn show_passed_trial(cx: &AppContext, verdict: Verdict, scope: Scope, code: 
 }
 
 /// Reports a failed trial, and puts its failing run on the stage if there is one.
-pub fn show_failed_trial(cx: &AppContext, verdict: &Verdict, code: &str) {
+pub(super) fn show_failed_trial(cx: &AppContext, verdict: &Verdict, code: &str) {
     let Some(Failure { stage, property, line, link, shortest, steps, .. }) = &verdict.failure else { return };
     let Some(link) = link else {
         let summary = Summary { notes: steps.clone(), ..Summary::new(words::FAILED_WITHOUT_RUN, &verdict.sentence) };
@@ -175,7 +175,7 @@ fn should_scroll_to_handler(player: &Player) -> bool {
 }
 
 /// Puts a new run of `code` on the stage, reusing the current run's scenario where possible.
-pub fn start_run(cx: &AppContext, code: &str, autoplay: Autoplay) {
+pub(super) fn start_run(cx: &AppContext, code: &str, autoplay: Autoplay) {
     let bench = current_bench(cx);
     let manual = Playback::of(cx).read(|session, _| session.world().network().manual());
     let reuse_scenario = bench.tests.reuse_scenario && running_code(cx).is_some() && !manual;

@@ -5,7 +5,7 @@ use crate::browser::library::exercises::CatalogueEntry;
 
 /// The text and the buttons of the header.
 #[derive(Clone, Default)]
-pub struct Summary {
+pub(crate) struct Summary {
     pub title: String,
     /// The paragraph below the title.
     pub lead: String,
@@ -21,7 +21,7 @@ pub struct Summary {
 
 /// The code to which a test result applies.
 #[derive(Clone)]
-pub struct TestedCode {
+pub(crate) struct TestedCode {
     pub code: String,
     /// Replaces the summary's title once the code has been edited.
     pub outdated_title: String,
@@ -29,7 +29,7 @@ pub struct TestedCode {
 
 /// An action that the header offers as a button.
 #[derive(Clone)]
-pub enum Offer {
+pub(crate) enum Offer {
     /// Consents to running a program that someone has shared.
     Agree,
     /// Stops the running test.
@@ -45,7 +45,7 @@ pub enum Offer {
 }
 
 impl Offer {
-    pub fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         match self {
             Offer::Agree => "Run this program".to_owned(),
             Offer::Stop => "Stop".to_owned(),
@@ -65,12 +65,12 @@ impl From<Heading> for Summary {
 }
 
 impl Summary {
-    pub fn new(title: &str, lead: &str) -> Summary {
+    pub(crate) fn new(title: &str, lead: &str) -> Summary {
         Summary { title: title.to_owned(), lead: lead.to_owned(), ..Summary::default() }
     }
 
     /// Marks the summary as a test result for `code`. `outdated_title` replaces the title once that code is edited.
-    pub fn for_code(self, code: &str, outdated_title: &str) -> Summary {
+    pub(crate) fn for_code(self, code: &str, outdated_title: &str) -> Summary {
         Summary {
             tested: Some(TestedCode { code: code.to_owned(), outdated_title: outdated_title.to_owned() }),
             ..self
@@ -78,7 +78,7 @@ impl Summary {
     }
 
     /// Returns whether a test is running.
-    pub fn is_testing(&self) -> bool {
+    pub(crate) fn is_testing(&self) -> bool {
         matches!(self.offers[..], [Offer::Stop])
     }
 }

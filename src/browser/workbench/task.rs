@@ -13,14 +13,14 @@ const LOCAL_FILE_PREFIX: &str = "file:";
 
 impl CatalogueEntry {
     /// Fetches the file of this built-in exercise or template.
-    pub async fn load(&self) -> Result<String, LoadError> {
+    pub(crate) async fn load(&self) -> Result<String, LoadError> {
         courses::fetch(&format!("exercises/{}", self.file)).await
     }
 }
 
 /// The starter code, and the exercise that it belongs to, if any.
 #[derive(Default)]
-pub struct Task {
+pub(crate) struct Task {
     /// Identifies the task in the URL and in the browser's storage. Empty if there is no exercise.
     pub key: String,
     pub exercise: Option<Exercise>,
@@ -32,7 +32,7 @@ pub struct Task {
 
 impl Task {
     /// Loads the task with this key. The empty key gives the first template, without an exercise.
-    pub async fn load(key: &str) -> Result<Task, TaskError> {
+    pub(crate) async fn load(key: &str) -> Result<Task, TaskError> {
         if key.is_empty() {
             return Ok(Task { starter: CATALOGUE.templates[0].load().await?, is_built_in: true, ..Task::default() });
         }
@@ -58,19 +58,19 @@ impl Task {
     }
 
     /// Saves an exercise file in the browser, so that it survives a reload, and returns its key.
-    pub fn store(bytes: &[u8]) -> Result<String, ExerciseError> {
+    pub(crate) fn store(bytes: &[u8]) -> Result<String, ExerciseError> {
         let key = format!("{LOCAL_FILE_PREFIX}{}", Exercise::from_json(bytes)?.id);
         Work::update(&key, |work| work.file = Some(bytes.iter().copied().map(char::from).collect()));
         Ok(key)
     }
 
     /// Returns the built-in exercise that follows this one.
-    pub fn next(&self) -> Option<&'static CatalogueEntry> {
+    pub(crate) fn next(&self) -> Option<&'static CatalogueEntry> {
         CATALOGUE.exercises.iter().skip_while(|entry| entry.id != self.key).nth(1)
     }
 
     /// Returns whether this code may run without the visitor's consent.
-    pub fn trusts(&self, code: &str) -> bool {
+    pub(crate) fn trusts(&self, code: &str) -> bool {
         (self.is_built_in && code == self.starter) || saved_code::is_own(&self.key, code)
     }
 }

@@ -42,13 +42,13 @@ struct TrialPlan {
 }
 
 /// Cancels the running trial, if there is one.
-pub fn cancel_trial(cx: &AppContext) {
+pub(super) fn cancel_trial(cx: &AppContext) {
     // The loop in `start_trial` ends when it sees that this counter has changed.
     change_bench(cx, |bench| bench.tests.generation += 1);
 }
 
 /// Cancels the running trial, and reports that in the header.
-pub fn stop_trial(cx: &AppContext) {
+pub(super) fn stop_trial(cx: &AppContext) {
     cancel_trial(cx);
     announce_summary(cx, Summary::from(words::STOPPED));
 }
@@ -61,7 +61,7 @@ fn failure_to_retry(cx: &AppContext, code: &str) -> Option<String> {
 }
 
 /// Opens the run of a link or a scenario file, whose code the visitor has written or agreed to.
-pub fn open_run(cx: &AppContext, text: &str, code: &str) {
+pub(super) fn open_run(cx: &AppContext, text: &str, code: &str) {
     // Stop only for errors in a line of code. The link can supply declarations that the code lacks, and opening the
     // run reports any other error.
     match consensus_workbench::load(&Source::new(code.to_owned(), None)) {
@@ -75,14 +75,14 @@ pub fn open_run(cx: &AppContext, text: &str, code: &str) {
 }
 
 /// Shows the beginning of a run, without trying the last failing one.
-pub fn begin_run(cx: &AppContext, autoplay: Autoplay) {
+pub(super) fn begin_run(cx: &AppContext, autoplay: Autoplay) {
     if let Some(code) = load_code(cx) {
         start_run(cx, &code, autoplay);
     }
 }
 
 /// Plays the last failing run if it still fails, and otherwise a new run.
-pub fn run_code(cx: &AppContext) {
+pub(super) fn run_code(cx: &AppContext) {
     let Some(code) = load_code(cx) else { return };
     let Some(last_failure) = failure_to_retry(cx, &code) else {
         announce_summary(cx, Summary::from(words::RUNNING));
@@ -102,7 +102,7 @@ pub fn run_code(cx: &AppContext) {
 }
 
 /// Searches for a failing run. After an edit, the last failing run is retried first.
-pub fn test_code(cx: &AppContext, scope: Scope) {
+pub(super) fn test_code(cx: &AppContext, scope: Scope) {
     let Some(code) = load_code(cx) else { return };
     let last_failure = failure_to_retry(cx, &code);
     let retried = last_failure.is_some();
@@ -124,7 +124,7 @@ pub fn test_code(cx: &AppContext, scope: Scope) {
 }
 
 /// Asks the model checker for a failing run of at most `max_steps` steps. If it finds none, the current run stays.
-pub fn shorten(cx: &AppContext, max_steps: u32) {
+pub(super) fn shorten(cx: &AppContext, max_steps: u32) {
     let mut summary = current_bench(cx).summary.clone();
     let Some(TestedCode { code, .. }) = summary.tested.clone() else { return };
     Playback::of(cx).pause();
@@ -141,7 +141,7 @@ pub fn shorten(cx: &AppContext, max_steps: u32) {
 }
 
 /// Plays a failing run from its beginning.
-pub fn replay_failure(cx: &AppContext, link: &str) {
+pub(super) fn replay_failure(cx: &AppContext, link: &str) {
     put_on_stage(cx, link);
     Playback::of(cx).change(Player::rewind);
     Playback::of(cx).play();

@@ -12,13 +12,13 @@ use serde_json::Value;
 const MAX_PREVIEW_CHARS: usize = 60;
 
 /// A title, and the paragraph below it.
-pub struct Heading {
+pub(crate) struct Heading {
     pub title: &'static str,
     pub lead: &'static str,
 }
 
 /// The text for a passed test.
-pub struct PassText {
+pub(super) struct PassText {
     pub title: &'static str,
     pub lead: &'static str,
     /// Replaces the title once the code has been edited.
@@ -26,107 +26,107 @@ pub struct PassText {
 }
 
 /// The header when no exercise is open.
-pub const DEFAULT_TASK: Heading = Heading {
+pub(super) const DEFAULT_TASK: Heading = Heading {
     title: "Write your own protocol",
     lead: "Each node runs these handlers. Run shows one run. Check tries every order of events within bounds, and longer random \
      ones, to find one that breaks a promise.",
 };
 
 // The editor panel.
-pub const CODE: &str = "The code";
-pub const LEAVE: &str = "Esc, then Tab leaves the editor.";
-pub const YOURS: &str = "Your protocol, in JavaScript";
-pub const SAVE: &str = "Save";
-pub const KEPT: &str = "This browser keeps your draft.";
-pub const MAY_BE_DELETED: &str = "This browser may delete your draft.";
-pub const NOT_KEPT: &str = "This browser does not store your draft. Save it as a file before you leave.";
-pub const EDITED: &str = "The stage shows the code before your edit. Ctrl+Enter runs the new code.";
-pub const TASK: &str = "The whole task";
+pub(super) const CODE: &str = "The code";
+pub(super) const LEAVE: &str = "Esc, then Tab leaves the editor.";
+pub(super) const YOURS: &str = "Your protocol, in JavaScript";
+pub(super) const SAVE: &str = "Save";
+pub(super) const KEPT: &str = "This browser keeps your draft.";
+pub(super) const MAY_BE_DELETED: &str = "This browser may delete your draft.";
+pub(super) const NOT_KEPT: &str = "This browser does not store your draft. Save it as a file before you leave.";
+pub(super) const EDITED: &str = "The stage shows the code before your edit. Ctrl+Enter runs the new code.";
+pub(super) const TASK: &str = "The whole task";
 
-pub fn hint(number: usize) -> String {
+pub(super) fn hint(number: usize) -> String {
     format!("Hint {number}")
 }
 
 /// Formats a JSON warning from loading a program, with its line number if it has one.
-pub fn warning(warning: &Value) -> String {
+pub(super) fn warning(warning: &Value) -> String {
     let line = warning["line"].as_u64().map(|line| format!("Line {line}: ")).unwrap_or_default();
     line + warning["sentence"].as_str().unwrap_or_default()
 }
 
 // A program that someone has shared in a link.
-pub const CONSENT: Heading = Heading {
+pub(super) const CONSENT: Heading = Heading {
     title: "This run needs a program. Do you want to run it?",
     lead: "Its code is shown below, and has not run yet. It would run in a sandbox, without access to this page, your storage \
      or the network.",
 };
-pub const GUEST: Heading = Heading { title: "A shared protocol", lead: "Step through its run, or test it." };
-pub const THEIRS: &str = "The shared program";
-pub const READ_ONLY: &str = "This code is read-only. Your own draft is unchanged.";
-pub const COPY: &str = "Edit a copy";
-pub const MY_DRAFT: &str = "Open my draft";
+pub(super) const GUEST: Heading = Heading { title: "A shared protocol", lead: "Step through its run, or test it." };
+pub(super) const THEIRS: &str = "The shared program";
+pub(super) const READ_ONLY: &str = "This code is read-only. Your own draft is unchanged.";
+pub(super) const COPY: &str = "Edit a copy";
+pub(super) const MY_DRAFT: &str = "Open my draft";
 
 // Exercises, templates and earlier versions.
-pub const EXERCISES: &str = "Exercises";
-pub const NO_EXERCISE: (&str, &str) = ("No exercise", "Write any protocol, with promises of your own.");
-pub const OPEN_EXERCISE: &str = "Open an exercise file";
-pub const PASSED: &str = " ✓ passed";
-pub const TEMPLATES: &str = "Templates";
-pub const START_FROM: &str = "Start from other code";
-pub const STARTER: (&str, &str) = ("The starting point", "The code with which this exercise begins.");
-pub const EARLIER: &str = "Your earlier versions";
-pub const PASSED_VERSION: &str = "The last version that passed";
-pub const OPEN_CODE: &str = "Open a JavaScript file";
-pub const REPLACED: &str = "Your previous draft is kept under Templates.";
-pub const RESTORE: &str = "Restore it";
-pub const PASSED_BEFORE: &str = "✓ You have passed this exercise.";
+pub(super) const EXERCISES: &str = "Exercises";
+pub(super) const NO_EXERCISE: (&str, &str) = ("No exercise", "Write any protocol, with promises of your own.");
+pub(super) const OPEN_EXERCISE: &str = "Open an exercise file";
+pub(super) const PASSED: &str = " ✓ passed";
+pub(super) const TEMPLATES: &str = "Templates";
+pub(super) const START_FROM: &str = "Start from other code";
+pub(super) const STARTER: (&str, &str) = ("The starting point", "The code with which this exercise begins.");
+pub(super) const EARLIER: &str = "Your earlier versions";
+pub(super) const PASSED_VERSION: &str = "The last version that passed";
+pub(super) const OPEN_CODE: &str = "Open a JavaScript file";
+pub(super) const REPLACED: &str = "Your previous draft is kept under Templates.";
+pub(super) const RESTORE: &str = "Restore it";
+pub(super) const PASSED_BEFORE: &str = "✓ You have passed this exercise.";
 
 /// Returns the label of an earlier version of the draft, given when it was replaced.
-pub fn version(unix_ms: f64) -> String {
+pub(super) fn version(unix_ms: f64) -> String {
     let style = JSON::parse(r#"{"dateStyle": "medium", "timeStyle": "short"}"#).unwrap_or_default();
     format!("Replaced on {}", String::from(Date::new(&unix_ms.into()).to_locale_string("en-GB", &style)))
 }
 
 /// Returns a preview of `code`: its line count and the start of its first line.
-pub fn outline(code: &str) -> String {
+pub(super) fn outline(code: &str) -> String {
     let first_line = code.trim_start().chars().take_while(|character| *character != '\n');
     let preview: String = first_line.take(MAX_PREVIEW_CHARS).collect();
     format!("{}: {preview}", count(code.trim_end().lines().count(), "line"))
 }
 
 // Test buttons, progress and results.
-pub const RUN: &str = "Run";
-pub const RUN_KEY: &str = "Ctrl+Enter";
-pub const FAULTS: &str = "Try random faults";
-pub const CHECK: &str = "Check";
-pub const WORKING: &str = "The test is running";
-pub const TRYING_FIRST: &str = "Trying the last failing run …";
-pub const STOPPED: Heading =
+pub(super) const RUN: &str = "Run";
+pub(super) const RUN_KEY: &str = "Ctrl+Enter";
+pub(super) const FAULTS: &str = "Try random faults";
+pub(super) const CHECK: &str = "Check";
+pub(super) const WORKING: &str = "The test is running";
+pub(super) const TRYING_FIRST: &str = "Trying the last failing run …";
+pub(super) const STOPPED: Heading =
     Heading { title: "The test was stopped.", lead: "It had found no failing run so far, but that is not a pass." };
-pub const NOT_TESTED: &str = "The code could not be tested.";
-pub const FAILED_WITHOUT_RUN: &str = "The test has failed.";
-pub const FAILED_WITHOUT_RUN_EARLIER: &str = "An earlier version failed the test.";
-pub const RUNNING: Heading = Heading {
+pub(super) const NOT_TESTED: &str = "The code could not be tested.";
+pub(super) const FAILED_WITHOUT_RUN: &str = "The test has failed.";
+pub(super) const FAILED_WITHOUT_RUN_EARLIER: &str = "An earlier version failed the test.";
+pub(super) const RUNNING: Heading = Heading {
     title: "One run of many",
     lead: "A single run proves little. Try random faults and Check look for one that fails.",
 };
-pub const FIXED: Heading = Heading {
+pub(super) const FIXED: Heading = Heading {
     title: "The last failure has not come back.",
     lead: "Its run passes now, or its steps no longer fit your code. Here is another run. Try random faults and Check look further.",
 };
-pub const FIXED_EARLIER: &str = "With an earlier version, the last failure did not come back.";
-pub const DOES_NOT_LOAD_EARLIER: &str = "An earlier version did not load.";
-pub const SHORTEST: &str = "Within its bounds, the checker found no failing run with fewer steps.";
-pub const TRIED_FIRST: &str = "The run that failed before your edit was tried first, and led to this failure.";
-pub const NONE_SHORTER: &str = "The checker found no shorter run. It does not check progress.";
-pub const YOUR_PROTOCOL: &str = "Your protocol";
-pub const THIS_PROTOCOL: &str = "This protocol";
-pub const EARLIER_VERSION: &str = "An earlier version";
+pub(super) const FIXED_EARLIER: &str = "With an earlier version, the last failure did not come back.";
+pub(super) const DOES_NOT_LOAD_EARLIER: &str = "An earlier version did not load.";
+pub(super) const SHORTEST: &str = "Within its bounds, the checker found no failing run with fewer steps.";
+pub(super) const TRIED_FIRST: &str = "The run that failed before your edit was tried first, and led to this failure.";
+pub(super) const NONE_SHORTER: &str = "The checker found no shorter run. It does not check progress.";
+pub(super) const YOUR_PROTOCOL: &str = "Your protocol";
+pub(super) const THIS_PROTOCOL: &str = "This protocol";
+pub(super) const EARLIER_VERSION: &str = "An earlier version";
 
-pub fn progress_title(scope: Scope) -> &'static str {
+pub(super) fn progress_title(scope: Scope) -> &'static str {
     if scope == Scope::Faults { "Trying random faults …" } else { "Checking …" }
 }
 
-pub fn passed(scope: Scope) -> PassText {
+pub(super) fn passed(scope: Scope) -> PassText {
     match scope {
         Scope::Faults => PassText {
             title: "No run with random faults failed.",
@@ -146,19 +146,19 @@ pub fn passed(scope: Scope) -> PassText {
     }
 }
 
-pub fn does_not_load(line: Option<u32>) -> String {
+pub(super) fn does_not_load(line: Option<u32>) -> String {
     line.map_or("The code does not load.".to_owned(), |line| format!("The code has an error in line {line}."))
 }
 
 /// Capitalises an engine message, unless its first word looks like an identifier, such as `onMessage`.
-pub fn capitalised(sentence: &str) -> String {
+pub(super) fn capitalised(sentence: &str) -> String {
     let starts_with_plain_word =
         sentence.split_once(' ').is_some_and(|(first, _)| first.bytes().all(|byte| byte.is_ascii_lowercase()));
     if starts_with_plain_word { upper(sentence) } else { sentence.to_owned() }
 }
 
 /// Returns the title for a failing run. `is_violation` distinguishes a violated property from a program error.
-pub fn fails(subject: &str, steps: u32, is_violation: bool) -> String {
+pub(super) fn fails(subject: &str, steps: u32, is_violation: bool) -> String {
     let when = if steps == 0 { "at its start".to_owned() } else { format!("after {}", count(steps as usize, "step")) };
     format!("{subject} {} {when}.", if is_violation { "breaks" } else { "fails" })
 }

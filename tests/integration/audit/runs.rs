@@ -13,7 +13,7 @@ use test_support::effort::TestEffort;
 /// A run is audited up to this event.
 const MAX_EVENTS: u32 = 4000;
 
-pub fn trace(scenario: Scenario) -> Vec<String> {
+pub(crate) fn trace(scenario: Scenario) -> Vec<String> {
     let world = Session::initial_world(Recording::from_file(scenario.to_json().as_bytes()).unwrap().0).unwrap();
     JsonLines::new(world, MAX_EVENTS).map(|line| line + "\n").collect()
 }

@@ -20,7 +20,7 @@ use test_support::cases::{Case, cases};
 use test_support::effort::TestEffort;
 
 /// Returns the window with the last `width` of the run, on a canvas that is `pixels` wide.
-pub fn window(session: &Session, width: u64, steps: bool, pixels: f64) -> Window {
+pub(crate) fn window(session: &Session, width: u64, steps: bool, pixels: f64) -> Window {
     let (world, nodes) = (session.world(), session.scenario().nodes);
     let lane = (400.0 / f64::from(nodes)).min(76.0);
     let mut window = Window::default();
@@ -31,7 +31,7 @@ pub fn window(session: &Session, width: u64, steps: bool, pixels: f64) -> Window
     window
 }
 
-pub fn labels_of(drawing: &Drawing) -> Vec<&str> {
+pub(crate) fn labels_of(drawing: &Drawing) -> Vec<&str> {
     drawing.texts().map(|text| &*text.words).collect()
 }
 

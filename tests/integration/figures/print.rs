@@ -13,7 +13,7 @@ use test_support::cases::{Case, cases};
 use test_support::effort::TestEffort;
 
 /// Returns a shipped scenario at its end, as the command line opens it.
-pub fn finished(name: &str) -> Session {
+pub(crate) fn finished(name: &str) -> Session {
     let mut session = shipped(name, 0);
     session.run();
     session
@@ -23,13 +23,13 @@ fn steps() -> Request {
     Request { steps: Some(true), ..spacetime() }
 }
 
-pub fn options(choose: impl FnOnce(&mut Options)) -> Options {
+pub(crate) fn options(choose: impl FnOnce(&mut Options)) -> Options {
     let mut options = Options::default();
     choose(&mut options);
     options
 }
 
-pub fn draw(session: &Session, request: &Request, options: &Options) -> (String, Vec<String>) {
+pub(crate) fn draw(session: &Session, request: &Request, options: &Options) -> (String, Vec<String>) {
     let figure = Figure::with(session, 0, request, options).unwrap();
     (figure.svg(), figure.advice().to_vec())
 }

@@ -19,7 +19,7 @@ use test_support::cases::{Case, cases};
 use test_support::effort::TestEffort;
 use test_support::players::{opening, player_of};
 
-pub fn perform(player: &mut Player, verbs: impl IntoIterator<Item = Verb>) {
+pub(crate) fn perform(player: &mut Player, verbs: impl IntoIterator<Item = Verb>) {
     let actions: Vec<Action> = verbs.into_iter().map(Action::Step).collect();
     assert_eq!(changes::act_together(player, &actions), changes::Outcome::Changed);
 }
@@ -41,11 +41,11 @@ fn disturb_network(player: &mut Player) {
     perform(player, [verb]);
 }
 
-pub fn choose_protocol(player: &mut Player, id: &str) {
+pub(crate) fn choose_protocol(player: &mut Player, id: &str) {
     changes::start_changed(player, |scenario| setup::first_run(scenario, registry::find(id).unwrap())).unwrap();
 }
 
-pub fn controls(player: &mut Player) -> Controls {
+pub(crate) fn controls(player: &mut Player) -> Controls {
     let headline = player.view().headline;
     Controls::of(player.session().world(), &headline)
 }
@@ -74,7 +74,7 @@ fn faults(world: &World) -> BTreeSet<&'static str> {
     kinds.into_iter().filter_map(|(kind, is_present)| is_present.then_some(kind)).collect()
 }
 
-pub fn random_fault(random: &mut Random, world: &World) -> Option<Action> {
+pub(crate) fn random_fault(random: &mut Random, world: &World) -> Option<Action> {
     let nodes = u64::from(world.scenario().nodes);
     let node = NodeId(random.below(nodes) as u8);
     let other = NodeId(((u64::from(node.0) + random.within(1, nodes - 1)) % nodes) as u8);

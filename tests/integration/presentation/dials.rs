@@ -18,7 +18,7 @@ use consensus_views::setup;
 use consensus_views::setup::Family;
 use test_support::players::{opening, player_of};
 
-pub fn drag(player: &mut Player, turns: &[Turn]) {
+pub(crate) fn drag(player: &mut Player, turns: &[Turn]) {
     for turn in turns {
         turn_dial(player, *turn).unwrap();
     }
@@ -26,17 +26,17 @@ pub fn drag(player: &mut Player, turns: &[Turn]) {
 }
 
 /// Plays for some seconds, and returns the number of commands that were committed in them.
-pub fn play(player: &mut Player, seconds: u64) -> u64 {
+pub(crate) fn play(player: &mut Player, seconds: u64) -> u64 {
     let before = player.view().story.count;
     player.run_to(player.shown() + seconds * 1_000_000);
     player.view().story.count - before
 }
 
-pub fn hash(player: &Player) -> u64 {
+pub(crate) fn hash(player: &Player) -> u64 {
     player.session().world().trace().hash()
 }
 
-pub fn crash_leader(player: &mut Player) {
+pub(crate) fn crash_leader(player: &mut Player) {
     let node = player.session().world().leaderships().last().unwrap().node;
     assert!(player.act(Action::Step(Verb::Crash { node })));
 }

@@ -19,38 +19,38 @@ use consensus_views::setup;
 use test_support::players::{opening, player_of};
 
 /// The space for the rows on pages of 1366 × 680 and 390 × 700, and in embeds of 688 × 560 and 358 × 560.
-pub const ROOMS: [(f64, f64); 4] = [(1286.0, 340.0), (378.0, 350.0), (648.0, 290.0), (346.0, 260.0)];
-pub const LAPTOP: (f64, f64) = ROOMS[0];
-pub const PHONE: (f64, f64) = ROOMS[1];
+pub(crate) const ROOMS: [(f64, f64); 4] = [(1286.0, 340.0), (378.0, 350.0), (648.0, 290.0), (346.0, 260.0)];
+pub(crate) const LAPTOP: (f64, f64) = ROOMS[0];
+pub(crate) const PHONE: (f64, f64) = ROOMS[1];
 
-pub fn player(id: &str) -> Player {
+pub(crate) fn player(id: &str) -> Player {
     player_of(&setup::first_run(&setup::opening(), registry::find(id).unwrap()))
 }
 
-pub fn play(player: &mut Player, ms: u64) {
+pub(crate) fn play(player: &mut Player, ms: u64) {
     player.run_to(player.shown() + ms * 1000);
 }
 
-pub fn perform(player: &mut Player, verb: Verb) {
+pub(crate) fn perform(player: &mut Player, verb: Verb) {
     assert!(player.act(Action::Step(verb)));
 }
 
-pub fn leader(player: &Player) -> NodeId {
+pub(crate) fn leader(player: &Player) -> NodeId {
     player.session().world().leaderships().last().unwrap().node
 }
 
 /// Lays out a frame of playback as the page does.
-pub fn frame(player: &mut Player, room: (f64, f64)) -> Layout {
+pub(crate) fn frame(player: &mut Player, room: (f64, f64)) -> Layout {
     frame_with(player, room, None)
 }
 
 /// Works like [`frame`], but `detail` replaces the level that the player chooses.
-pub fn frame_with(player: &mut Player, (width, height): (f64, f64), detail: Option<Detail>) -> Layout {
+pub(crate) fn frame_with(player: &mut Player, (width, height): (f64, f64), detail: Option<Detail>) -> Layout {
     frame_in(player, Room::new(width, height, 13.5), detail)
 }
 
 /// Works like [`frame_with`], in a room that may have a side panel.
-pub fn frame_in(player: &mut Player, room: Room, detail: Option<Detail>) -> Layout {
+pub(crate) fn frame_in(player: &mut Player, room: Room, detail: Option<Detail>) -> Layout {
     // The layout tells the view how many columns it has room for.
     let mut earlier_name = 0.0;
     loop {

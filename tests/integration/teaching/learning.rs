@@ -22,7 +22,7 @@ fn files(folder: &str) -> Vec<String> {
     paths.filter(|path| !path.ends_with("collection.json")).map(|path| std::fs::read_to_string(path).unwrap()).collect()
 }
 
-pub fn lessons() -> Vec<Rc<Lesson>> {
+pub(crate) fn lessons() -> Vec<Rc<Lesson>> {
     files("lessons").iter().map(|text| Rc::new(Lesson::from_json(text).unwrap())).collect()
 }
 

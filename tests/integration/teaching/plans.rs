@@ -40,7 +40,7 @@ fn slides(deck: &Value) -> Vec<Slide> {
     Deck::from_json(&deck.to_string()).unwrap().unwrap().entries.into_iter().filter_map(slide).collect()
 }
 
-pub fn all_slides() -> Vec<Slide> {
+pub(crate) fn all_slides() -> Vec<Slide> {
     plans().iter().flat_map(|(_, plan)| Part::Deck.items(plan)).flat_map(slides).collect()
 }
 

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use test_support::effort::TestEffort;
 
 /// Returns pseudo-random effects and a view, determined by the request and the program's seed.
-pub fn answer(program: &Value, request: &Value) -> Value {
+pub(crate) fn answer(program: &Value, request: &Value) -> Value {
     let mut random = Random::stream(fingerprint::of(&request.to_string()), program["seed"].as_u64().unwrap());
     if request["handler"] == "onTimer" && request["choices"] == json!([]) {
         return json!({ "choose": 2 });

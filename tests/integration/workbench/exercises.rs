@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 const DOCUMENT: &str = include_str!("../../../docs/file-formats.md");
 
 /// Returns the example exercise from `docs/file-formats.md`.
-pub fn exercise() -> Value {
+pub(crate) fn exercise() -> Value {
     let (_, section) = DOCUMENT.split_once("\n## Exercise\n").expect("a section");
     let (_, rest) = section.split_once("```json\n").expect("an example");
     serde_json::from_str(rest.split_once("```").expect("its end").0).expect("JSON")

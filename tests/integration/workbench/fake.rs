@@ -40,7 +40,7 @@ impl Interpreter for Fake {
 }
 
 /// Installs the fake interpreter on this thread.
-pub fn set_up() {
+pub(crate) fn set_up() {
     install(Box::new(Fake(Value::Null)));
 }
 
@@ -85,7 +85,7 @@ fn dictator(flaw: &str, request: &Value) -> Value {
 
 /// Returns the description of the [`dictator`] protocol. `flaw` is "none", "late" (node 0 sends before it persists),
 /// "silent" (nothing is retransmitted) or "throws" (a repeated decision throws an exception).
-pub fn dictator_with(flaw: &str) -> Value {
+pub(crate) fn dictator_with(flaw: &str) -> Value {
     json!({
         "behaviour": flaw, "problem": "consensus", "needs": "all", "deadline_ms": 2000, "timers": ["Ask"],
         "messages": { "Wish": "store", "Decide": "confirm" }
@@ -94,12 +94,12 @@ pub fn dictator_with(flaw: &str) -> Value {
 
 /// Returns a program whose handlers give fixed answers. An answer that is a string is passed on as raw text, and one
 /// with `copies` repeats its effect.
-pub fn answering(answers: Value) -> Value {
+pub(crate) fn answering(answers: Value) -> Value {
     json!({ "problem": "replication", "timers": ["Tick"], "messages": { "Ping": "alive" }, "answers": answers })
 }
 
 /// Loads a program, and returns a scenario of three nodes in which a client asks node 1 for "x".
-pub fn scenario(program: &Value) -> Scenario {
+pub(crate) fn scenario(program: &Value) -> Scenario {
     load(&Source::new(program.to_string(), None)).expect("a program that loads");
     let file = json!({
         "version": 1, "protocol": "javascript", "code": program.to_string(), "nodes": 3,
@@ -110,13 +110,13 @@ pub fn scenario(program: &Value) -> Scenario {
 }
 
 /// Plays [`scenario`] to its end.
-pub fn played(program: &Value) -> Session {
+pub(crate) fn played(program: &Value) -> Session {
     let mut session = Session::try_new(scenario(program)).expect("a run");
     session.run();
     session
 }
 
 /// Returns the verdict of a whole trial.
-pub fn verdict(program: &Value, options: TrialOptions<'_>) -> Verdict {
+pub(crate) fn verdict(program: &Value, options: TrialOptions<'_>) -> Verdict {
     Trial::new(&program.to_string(), options).expect("a trial").advance(u64::MAX).expect("a verdict").clone()
 }

@@ -15,7 +15,7 @@ pub const ACCEPTORS: u8 = 3;
 /// The number of values in a search.
 pub const VALUES: u16 = 2;
 /// The maximum number of ballots that a [`State`] can store.
-pub const MAX_BALLOTS: u16 = 3;
+const MAX_BALLOTS: u16 = 3;
 const QUORUMS: [u8; 3] = [0b110, 0b101, 0b011];
 
 /// A ballot with its value. The default stands for no vote.
@@ -212,7 +212,7 @@ impl Variables for State {
 /// At most one value is chosen.
 pub const CONSISTENCY: usize = 0;
 /// Some run chooses a value.
-pub const CHOSEN: usize = 1;
+const CHOSEN: usize = 1;
 
 /// The specification, with the bounds of a search.
 #[derive(Clone, Copy, Debug)]

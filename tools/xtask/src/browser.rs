@@ -11,13 +11,13 @@ use std::{env, fs};
 const BROWSER_VARIABLE: &str = "PLAYGROUND_BROWSER";
 
 /// Chromium's headless build. It renders like the full browser, and opens a page in half the time.
-pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
+pub(crate) const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// The file of the [`tour`], among the end-to-end tests.
-pub const TOUR_FILE: &str = "tour.test.mjs";
+pub(crate) const TOUR_FILE: &str = "tour.test.mjs";
 
 /// Returns the browser in [`BROWSER_VARIABLE`], or else an installed Chromium or Chrome.
-pub fn locate() -> Option<PathBuf> {
+pub(crate) fn locate() -> Option<PathBuf> {
     let on_path = ["chromium", "chromium-browser", "google-chrome"].into_iter().filter_map(find);
     let installed = default_install_paths(|name| env::var_os(name)).into_iter().filter(|file| file.is_file());
     env::var_os(BROWSER_VARIABLE).map(PathBuf::from).or_else(|| preferred(on_path.chain(installed)))
@@ -29,7 +29,7 @@ fn preferred(browsers: impl Iterator<Item = PathBuf>) -> Option<PathBuf> {
 }
 
 /// Returns whether a program is one of Ubuntu's snaps: a link to `snap`, or a short script that starts one.
-pub fn is_snap(program: &Path) -> bool {
+pub(crate) fn is_snap(program: &Path) -> bool {
     const MAX_WRAPPER_SCRIPT_BYTES: u64 = 64_000;
     let is_short = fs::metadata(program).is_ok_and(|file| file.len() < MAX_WRAPPER_SCRIPT_BYTES);
     fs::canonicalize(program).is_ok_and(|target| target.ends_with("snap"))
@@ -37,7 +37,7 @@ pub fn is_snap(program: &Path) -> bool {
 }
 
 /// Points `TMPDIR` to a folder that `browser` can read, if it is a snap package. Snaps have a private `/tmp`.
-pub fn share_temporary_folder(tests: &mut Command, browser: &Path, snap_name: &str) {
+pub(crate) fn share_temporary_folder(tests: &mut Command, browser: &Path, snap_name: &str) {
     if !is_snap(browser) {
         return;
     }
@@ -49,7 +49,7 @@ pub fn share_temporary_folder(tests: &mut Command, browser: &Path, snap_name: &s
 }
 
 /// Fails if [`BROWSER_VARIABLE`] is set to something other than an existing file.
-pub fn check_override() -> Result<()> {
+pub(crate) fn check_override() -> Result<()> {
     match env::var_os(BROWSER_VARIABLE) {
         Some(path) if !Path::new(&path).is_file() => {
             bail!("{BROWSER_VARIABLE} must be the path of a browser's program, but {} is no file", path.display())
@@ -59,11 +59,11 @@ pub fn check_override() -> Result<()> {
 }
 
 /// The advice in errors about a missing or mismatched chromedriver.
-pub const DRIVER_ADVICE: &str = "put the chromedriver of your browser's version on the search path; \
+pub(crate) const DRIVER_ADVICE: &str = "put the chromedriver of your browser's version on the search path; \
     see https://googlechromelabs.github.io/chrome-for-testing/";
 
 /// Returns the driver that `wasm-pack test` uses, or `None` if it has to download one.
-pub fn driver() -> Option<PathBuf> {
+pub(crate) fn driver() -> Option<PathBuf> {
     snap_driver().or_else(|| find("chromedriver"))
 }
 
@@ -75,7 +75,7 @@ fn snap_driver() -> Option<PathBuf> {
 }
 
 /// Rejects a driver that is made for another version of the browser.
-pub fn check_driver() -> Result<()> {
+pub(crate) fn check_driver() -> Result<()> {
     // On Windows, `chrome --version` opens a window and prints nothing.
     if cfg!(windows) {
         return Ok(());
@@ -117,7 +117,7 @@ fn default_install_paths(read_variable: impl Fn(&str) -> Option<OsString>) -> Ve
 }
 
 /// Returns the command that runs a script which drives the browser.
-pub fn script(script: &Path) -> Command {
+pub(crate) fn script(script: &Path) -> Command {
     let mut node = node_script(script);
     set_browser(&mut node, locate());
     node
@@ -125,7 +125,7 @@ pub fn script(script: &Path) -> Command {
 
 /// Returns the command that runs end-to-end test files. It prefers the headless shell, unless the user has chosen a
 /// browser.
-pub fn tests(files: &[PathBuf]) -> Command {
+pub(crate) fn tests(files: &[PathBuf]) -> Command {
     let mut node = command("node");
     let shell = if env::var_os(BROWSER_VARIABLE).is_none() { find(HEADLESS_SHELL) } else { None };
     set_browser(&mut node, shell.or_else(locate));
@@ -136,7 +136,7 @@ pub fn tests(files: &[PathBuf]) -> Command {
 }
 
 /// Returns the command that runs the tour, a short end-to-end smoke test, on the built site in the folder `site`.
-pub fn tour(site: &Path) -> Command {
+pub(crate) fn tour(site: &Path) -> Command {
     let mut tour = tests(&[project::end_to_end().join(TOUR_FILE)]);
     tour.env("PLAYGROUND_SITE", site);
     tour
@@ -151,7 +151,7 @@ fn set_browser(node: &mut Command, browser: Option<PathBuf>) {
 
 /// Makes `wasm-pack test` use the snap's driver, which starts its own browser, or else the browser in
 /// [`BROWSER_VARIABLE`]. If neither applies, the driver finds a browser itself.
-pub fn configure_driver(wasm_pack: &mut Command) -> Result<()> {
+pub(crate) fn configure_driver(wasm_pack: &mut Command) -> Result<()> {
     if let Some(driver) = snap_driver() {
         wasm_pack.arg("--chromedriver").arg(driver);
         return Ok(());

@@ -5,7 +5,7 @@ use anyhow::{Context, Result};
 use std::fs;
 
 /// Packs the site in `dist/` into `target/download/`. `address` is the base URL for links shared from the HTML file.
-pub fn package(address: Option<&str>) -> Result<()> {
+pub(crate) fn package(address: Option<&str>) -> Result<()> {
     let folder = project::root().join("target").join("download");
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;

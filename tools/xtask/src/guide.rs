@@ -20,7 +20,7 @@ enum Step {
 }
 
 /// Performs all steps. After a failure, the clone is kept.
-pub fn check() -> Result<()> {
+pub(crate) fn check() -> Result<()> {
     // Clone outside the checkout, so that Cargo cannot pick up the checkout's configuration.
     let clone = std::env::temp_dir().join(format!("consensus-guide-{}", std::process::id()));
     run(command("git").args(["clone", "--quiet"]).arg(project::root()).arg(&clone))?;

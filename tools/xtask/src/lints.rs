@@ -9,7 +9,7 @@ use std::fs;
 
 /// Checks the formatting of the workspace and of `tools/peers`, which is separate so that its dependencies stay out of
 /// our lock file.
-pub fn format() -> Result<()> {
+pub(crate) fn format() -> Result<()> {
     let strict = is_strict()?;
     let workspace = run(&mut cargo(&["fmt", "--all", "--check"]));
     let peers = run(cargo(&["fmt", "--check"]).current_dir(project::root().join("tools/peers")));
@@ -17,12 +17,12 @@ pub fn format() -> Result<()> {
 }
 
 /// Runs clippy on the packages and targets that `selection` names.
-pub fn clippy(selection: &[&str]) -> Result<()> {
+pub(crate) fn clippy(selection: &[&str]) -> Result<()> {
     run(cargo(&["clippy", "--locked"]).args(selection).args(["--", lint_level_flag()?]))
 }
 
 /// Checks that the documentation of the libraries builds, and that its links resolve.
-pub fn documentation() -> Result<()> {
+pub(crate) fn documentation() -> Result<()> {
     run(cargo(&["doc", "--workspace", "--lib", "--no-deps", "--locked", "--all-features"])
         .env("RUSTDOCFLAGS", lint_level_flag()?))
 }

@@ -11,7 +11,7 @@ use std::process::Command;
 const CLI_PACKAGE: &str = "consensus-cli";
 
 /// Packages the crates, and installs the command line from the packages and from the last commit.
-pub fn check() -> Result<()> {
+pub(crate) fn check() -> Result<()> {
     // Work outside the checkout, so that Cargo does not pick up the workspace or its configuration.
     let temp_dir = std::env::temp_dir().join(format!("consensus-packages-{}", std::process::id()));
     fs::create_dir(&temp_dir).with_context(|| temp_dir.display().to_string())?;

@@ -28,12 +28,12 @@ const PROGRAM: &str = "consensus-playground";
 const TARGET: &str = "wasm32-unknown-unknown";
 
 /// Cargo's option for the web app's package.
-pub const PAGE_PACKAGE: &str = "--package=consensus-playground";
+pub(crate) const PAGE_PACKAGE: &str = "--package=consensus-playground";
 /// Cargo's option to compile for the browser.
-pub const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
+pub(crate) const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Build {
+pub(crate) enum Build {
     /// A size-optimised build for deployment, made by Trunk with the Cargo profile `page`.
     Release,
     /// A development build that the browser tests share. It does not need Trunk.
@@ -41,7 +41,7 @@ pub enum Build {
 }
 
 /// Builds the page into `dist/`, after installing what that needs.
-pub fn build(build: Build) -> Result<()> {
+pub(crate) fn build(build: Build) -> Result<()> {
     tools::ensure(match build {
         Build::Release => Tool::FOR_PAGE,
         Build::Quick => Tool::FOR_QUICK_PAGE,
@@ -70,7 +70,7 @@ fn compile(build: Build) -> Result<()> {
 }
 
 /// Returns the command that starts Trunk.
-pub fn trunk() -> Command {
+pub(crate) fn trunk() -> Command {
     let mut trunk = command("trunk");
     // Trunk parses `NO_COLOR` as one of its own options, and rejects the usual value.
     trunk.env_remove("NO_COLOR");
@@ -78,7 +78,7 @@ pub fn trunk() -> Command {
 }
 
 /// Compiles the program of [`Build::Quick`].
-pub fn compile_quick() -> Result<()> {
+pub(crate) fn compile_quick() -> Result<()> {
     // The package has no examples. Asking for them enables the features of its dev-dependencies, as `wasm-pack test`
     // does, so that the two commands share all compiled libraries.
     run(&mut cargo(&["build", "--locked", PAGE_PACKAGE, WASM_TARGET, "--bins", "--examples"]))
@@ -86,7 +86,7 @@ pub fn compile_quick() -> Result<()> {
 
 /// Compiles and bundles the page as `trunk build` would, and returns the folder of the site. This avoids installing
 /// Trunk, which takes longer to compile than the page.
-pub fn build_quick() -> Result<PathBuf> {
+pub(crate) fn build_quick() -> Result<PathBuf> {
     compile_quick()?;
     let program = project::target().join(TARGET).join("debug").join(format!("{PROGRAM}.wasm"));
     let site = project::root().join("target").join("quick-site");
@@ -99,7 +99,7 @@ pub fn build_quick() -> Result<PathBuf> {
 }
 
 /// Builds the page again whenever one of its sources has changed.
-pub fn rebuild_on_change(build: Build) {
+pub(crate) fn rebuild_on_change(build: Build) {
     let mut built_at = latest_source_change();
     loop {
         sleep(Duration::from_millis(500));

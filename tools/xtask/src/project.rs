@@ -8,13 +8,13 @@ use std::process::{Command, ExitStatus, Stdio};
 
 /// Returns the project's root folder. It is looked up at run time, because a shared target folder may hold an xtask
 /// binary that another clone has built.
-pub fn root() -> PathBuf {
+pub(crate) fn root() -> PathBuf {
     let manifest = env::var_os("CARGO_MANIFEST_DIR").unwrap_or(env!("CARGO_MANIFEST_DIR").into());
     Path::new(&manifest).ancestors().nth(2).expect("xtask is in tools/xtask").to_path_buf()
 }
 
 /// Returns the folder in which tools are installed. Several clones may share it.
-pub fn tools() -> PathBuf {
+pub(crate) fn tools() -> PathBuf {
     match env::var_os("PLAYGROUND_TOOLS") {
         Some(folder) => root().join(folder),
         None => root().join(".tools"),
@@ -22,33 +22,33 @@ pub fn tools() -> PathBuf {
 }
 
 /// Returns Cargo's target folder, which is two levels above this executable.
-pub fn target() -> PathBuf {
+pub(crate) fn target() -> PathBuf {
     let program = env::current_exe().expect("the system knows where xtask is");
     program.ancestors().nth(2).expect("Cargo has built xtask").to_path_buf()
 }
 
 /// Returns the folder of the built site.
-pub fn dist() -> PathBuf {
+pub(crate) fn dist() -> PathBuf {
     root().join("dist")
 }
 
 /// Returns the folder of the end-to-end tests.
-pub fn end_to_end() -> PathBuf {
+pub(crate) fn end_to_end() -> PathBuf {
     root().join("tests/e2e")
 }
 
 /// Returns the folder of the tests that embed the playground in MkDocs and VitePress sites.
-pub fn site_generators() -> PathBuf {
+pub(crate) fn site_generators() -> PathBuf {
     end_to_end().join("site-generators")
 }
 
 /// Returns the Python interpreter of the virtual environment in the tools folder.
-pub fn python() -> PathBuf {
+pub(crate) fn python() -> PathBuf {
     tools().join(if cfg!(windows) { "python/Scripts/python.exe" } else { "python/bin/python" })
 }
 
 /// Returns `PATH` with the project's tool folders prepended.
-pub fn search_path() -> OsString {
+pub(crate) fn search_path() -> OsString {
     let tool_folders = [tools().join("bin"), tools().join("npm/node_modules/.bin")];
     let inherited = env::var_os("PATH").unwrap_or_default();
     env::join_paths(tool_folders.into_iter().chain(env::split_paths(&inherited)))
@@ -60,12 +60,12 @@ const WINDOWS_EXTENSIONS: &[&str] = &[".exe", ".cmd", ".bat"];
 const EXTENSIONS: &[&str] = if cfg!(windows) { WINDOWS_EXTENSIONS } else { &[""] };
 
 /// Returns the first program with this name on the [`search_path`].
-pub fn find(program: &str) -> Option<PathBuf> {
+pub(crate) fn find(program: &str) -> Option<PathBuf> {
     find_in(&search_path(), program, EXTENSIONS)
 }
 
 /// Returns the first program of this name that is not one of our own tools.
-pub fn find_in_system(program: &str) -> Option<PathBuf> {
+pub(crate) fn find_in_system(program: &str) -> Option<PathBuf> {
     find_in(&env::var_os("PATH")?, program, EXTENSIONS)
 }
 
@@ -76,14 +76,14 @@ fn find_in(search_path: &OsStr, program: &str, extensions: &[&str]) -> Option<Pa
 }
 
 /// Returns a command that runs in the project's root, with the [`search_path`] and without standard input.
-pub fn command(program: &str) -> Command {
+pub(crate) fn command(program: &str) -> Command {
     let mut command = Command::new(find(program).unwrap_or(program.into()));
     command.current_dir(root()).env("PATH", search_path()).stdin(Stdio::null());
     command
 }
 
 /// Returns a command for the same Cargo that started this program.
-pub fn cargo(arguments: &[&str]) -> Command {
+pub(crate) fn cargo(arguments: &[&str]) -> Command {
     let cargo = env::var("CARGO").unwrap_or("cargo".into());
     let mut command = command(&cargo);
     command.args(arguments);
@@ -91,33 +91,33 @@ pub fn cargo(arguments: &[&str]) -> Command {
 }
 
 /// Returns a command that runs `script` with Node.
-pub fn node_script(script: &Path) -> Command {
+pub(crate) fn node_script(script: &Path) -> Command {
     let mut command = command("node");
     command.arg(script);
     command
 }
 
 /// Runs a command to completion. If it fails, the error includes the command line.
-pub fn run(command: &mut Command) -> Result<()> {
+pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| format!("`{}` could not be started", describe(command)))?;
     check_status(command, status)
 }
 
 /// Fails unless `command` has ended successfully.
-pub fn check_status(command: &Command, status: ExitStatus) -> Result<()> {
+pub(crate) fn check_status(command: &Command, status: ExitStatus) -> Result<()> {
     ensure!(status.success(), "`{}` ended with {status}", describe(command));
     Ok(())
 }
 
 /// Runs a command and returns its trimmed standard output, or `None` if it fails.
-pub fn output(command: &mut Command) -> Option<String> {
+pub(crate) fn output(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     output.status.success().then_some(text)
 }
 
 /// Formats a command line for messages.
-pub fn describe(command: &Command) -> String {
+pub(crate) fn describe(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let name = program.file_name().unwrap_or(program.as_os_str());
     std::iter::once(name)

@@ -6,7 +6,7 @@
 
 mod runner;
 
-pub use runner::test;
+pub(crate) use runner::test;
 
 use crate::browser;
 use crate::cli;

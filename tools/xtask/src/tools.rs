@@ -28,7 +28,7 @@ const MDBOOK_VERSION: &str = "0.5.2";
 
 /// An external program, or a set of packages, that a task needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tool {
+pub(crate) enum Tool {
     RustComponents,
     WasmTarget,
     Node,
@@ -49,9 +49,10 @@ pub enum Tool {
 }
 
 impl Tool {
-    pub const FOR_QUICK_PAGE: &[Tool] = &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::NpmPackages];
-    pub const FOR_PAGE: &[Tool] = &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::NpmPackages];
-    pub const FOR_END_TO_END: &[Tool] = &[
+    pub(crate) const FOR_QUICK_PAGE: &[Tool] = &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::NpmPackages];
+    pub(crate) const FOR_PAGE: &[Tool] =
+        &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::Trunk, Tool::NpmPackages];
+    pub(crate) const FOR_END_TO_END: &[Tool] = &[
         Tool::WasmTarget,
         Tool::Node,
         Tool::WasmBindgen,
@@ -62,7 +63,7 @@ impl Tool {
         Tool::EndToEnd,
     ];
     /// The tools that `cargo xtask tools` installs, in installation order.
-    pub const ALL: &[Tool] = &[
+    pub(crate) const ALL: &[Tool] = &[
         Tool::RustComponents,
         Tool::WasmTarget,
         Tool::Node,
@@ -182,12 +183,12 @@ impl Tool {
 }
 
 /// Lists the tools in `needed` that are missing, and installs them.
-pub fn ensure(needed: &[Tool]) -> Result<()> {
+pub(crate) fn ensure(needed: &[Tool]) -> Result<()> {
     ensure_during(needed, || {})
 }
 
 /// Works like [`ensure`], and does `other_work` while it installs the tools that need no password.
-pub fn ensure_during(needed: &[Tool], other_work: impl FnOnce() + Send) -> Result<()> {
+pub(crate) fn ensure_during(needed: &[Tool], other_work: impl FnOnce() + Send) -> Result<()> {
     if needed.contains(&Tool::Browser) {
         browser::check_override()?;
     }
@@ -286,7 +287,7 @@ fn mkdocs_requirements() -> PathBuf {
 }
 
 /// Returns the path of Firefox, if it is installed.
-pub fn firefox() -> Option<PathBuf> {
+pub(crate) fn firefox() -> Option<PathBuf> {
     find("firefox-esr").or_else(|| find("firefox"))
 }
 

@@ -9,7 +9,7 @@ use std::process::{Command, Stdio};
 
 /// Numbers of tests, by result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Totals {
+pub(crate) struct Totals {
     passed: u32,
     failed: u32,
     skipped: u32,
@@ -17,7 +17,7 @@ pub struct Totals {
 
 impl Totals {
     /// Runs a test command to completion, passes its output on, and counts its tests.
-    pub fn run(&mut self, tests: &mut Command) -> Result<()> {
+    pub(crate) fn run(&mut self, tests: &mut Command) -> Result<()> {
         let spawned = tests.stdout(Stdio::piped()).spawn();
         let mut child = spawned.with_context(|| format!("`{}` could not be started", describe(tests)))?;
         let output = BufReader::new(child.stdout.take().expect("the output is piped"));

@@ -16,7 +16,7 @@ use std::thread::sleep;
 use std::time::Duration;
 
 /// The tools that the README lists, and those that the browser tests need.
-pub const NEEDS: &[Tool] = &[
+pub(crate) const NEEDS: &[Tool] = &[
     Tool::Node,
     Tool::Trunk,
     Tool::WasmBindgen,
@@ -28,7 +28,7 @@ pub const NEEDS: &[Tool] = &[
 ];
 
 /// Runs the commands, and smoke-tests each site that they build.
-pub fn check() -> Result<()> {
+pub(crate) fn check() -> Result<()> {
     // Clone outside the checkout, so that Cargo and Node cannot pick up the checkout's configuration or packages.
     let clone = std::env::temp_dir().join(format!("consensus-clone-{}", std::process::id()));
     let as_on_windows = ["--config=core.autocrlf=true", "--config=core.symlinks=false"];

@@ -29,7 +29,6 @@ pub type Naming = (UnknownName, Option<&'static str>);
 
 /// The reason why log files cannot be opened. It displays as a message for the user.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum OpenError {
     /// A name is mapped to something that is not a standard name.
     #[error(transparent)]

@@ -12,7 +12,7 @@ pub(super) enum Rule {
 }
 
 impl Rule {
-    pub fn name(self) -> &'static str {
+    pub(super) fn name(self) -> &'static str {
         match self {
             Rule::Local(rule) => rule.name(),
             Rule::EntriesComeFromLeaders => "Entries come from leaders",
@@ -43,7 +43,7 @@ pub(super) enum Act {
 
 impl Act {
     /// Subtracts `shift` from all terms. This restores the numbering of a program that counts terms from 0.
-    pub fn lower_terms(&mut self, shift: i64) {
+    pub(crate) fn lower_terms(&mut self, shift: i64) {
         let terms = match self {
             Act::Local(_, act) => match act {
                 RaftAct::ActsInTerm { term, earlier, .. } => vec![term, earlier],

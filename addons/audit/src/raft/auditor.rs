@@ -127,7 +127,7 @@ pub(super) struct Auditor<'a> {
 }
 
 impl<'a> Auditor<'a> {
-    pub fn new(
+    pub(super) fn new(
         segment: &'a Segment<'a>,
         survey: Survey,
         attributions: &'a Attributions,
@@ -159,7 +159,7 @@ impl<'a> Auditor<'a> {
         }
     }
 
-    pub fn first_finding(&mut self) -> Option<Finding> {
+    pub(crate) fn first_finding(&mut self) -> Option<Finding> {
         for (event, line) in self.segment.lines() {
             if line.detail == Detail::LostDisk {
                 self.coverage.lost_disk.get_or_insert(event);
@@ -290,12 +290,12 @@ impl<'a> Auditor<'a> {
     }
 
     /// Records that the log may lack a receipt of `node` whose term is at most `term`.
-    pub fn allow_unlogged_receipts(&mut self, node: usize, term: i64) {
+    pub(crate) fn allow_unlogged_receipts(&mut self, node: usize, term: i64) {
         self.nodes[node].max_unlogged_term = self.nodes[node].max_unlogged_term.max(term);
     }
 
     /// Returns whether the log shows all that the node has received in `term`. If not, records why for the report.
-    pub fn require_fully_logged(&mut self, term: i64) -> bool {
+    pub(crate) fn require_fully_logged(&mut self, term: i64) -> bool {
         if term > self.node().max_unlogged_term {
             return true;
         }
@@ -304,7 +304,7 @@ impl<'a> Auditor<'a> {
     }
 
     /// Records for the report why the log may lack some of the node's receipts in `term`.
-    pub fn record_unlogged_term(&mut self, term: i64) {
+    pub(crate) fn record_unlogged_term(&mut self, term: i64) {
         if term <= self.survey.unlogged_terms[self.me] {
             self.coverage.begins_late.get_or_insert(self.event);
         } else if self.max_damaged_term.is_none() {
@@ -313,12 +313,12 @@ impl<'a> Auditor<'a> {
     }
 
     /// Returns whether the node's current life has certainly printed the current line.
-    pub fn is_from_current_life(&self) -> bool {
+    pub(crate) fn is_from_current_life(&self) -> bool {
         self.attribution.origin == Origin::Current
     }
 
     /// Records the node's vote for `candidate`, which may be itself, and checks it against any earlier vote in `term`.
-    pub fn check_vote(&mut self, term: i64, candidate: usize) -> CheckResult {
+    pub(crate) fn check_vote(&mut self, term: i64, candidate: usize) -> CheckResult {
         let attributions = self.attributions;
         let attribution = self.attribution;
         let event = self.event;
@@ -337,7 +337,7 @@ impl<'a> Auditor<'a> {
     }
 
     /// Records that the node has reached `term`.
-    pub fn raise_term(&mut self, term: i64) {
+    pub(crate) fn raise_term(&mut self, term: i64) {
         let proof = TermBound { term, event: self.event };
         let node = &mut self.nodes[self.me];
         if term > node.current.term_bound.term {
@@ -349,7 +349,7 @@ impl<'a> Auditor<'a> {
     }
 
     /// Records that the node's log reaches `last`, which the leader of `term` will not remove.
-    pub fn raise_log_bound(&mut self, term: i64, last: EntryId, request: Option<usize>) {
+    pub(crate) fn raise_log_bound(&mut self, term: i64, last: EntryId, request: Option<usize>) {
         let new = LogBound { term, last, request, event: self.event, shorter_request: None };
         let node = &mut self.nodes[self.me];
         // Programs write the end of an empty log in several ways.
@@ -372,24 +372,24 @@ impl<'a> Auditor<'a> {
     }
 
     /// Returns the lower bound on the node's Raft log, unless an unlogged request may have removed entries.
-    pub fn log_bound(&self) -> Option<LogBound> {
+    pub(crate) fn log_bound(&self) -> Option<LogBound> {
         let node = &self.nodes[self.me];
         node.current.log_bound.filter(|log_bound| log_bound.term >= node.max_unlogged_term)
     }
 
     /// Checks that the last entry which the node reports is not below its log bound. Ignores a bound from the term
     /// `before` or later, which may be newer than the report.
-    pub fn check_last_entry(&mut self, index: i64, term: Option<i64>, before: i64) -> CheckResult {
+    pub(crate) fn check_last_entry(&mut self, index: i64, term: Option<i64>, before: i64) -> CheckResult {
         let Some(log_bound) = self.log_bound().filter(|log_bound| log_bound.term < before) else { return Ok(()) };
         self.check(RaftAct::ShowsLog { index, term, held: log_bound.last }, &log_bound.evidence())
     }
 
     /// Fails if `act`, an action of the current node, breaks a rule. `evidence` has the earlier events that prove it.
-    pub fn check(&self, act: RaftAct, evidence: &[usize]) -> CheckResult {
+    pub(super) fn check(&self, act: RaftAct, evidence: &[usize]) -> CheckResult {
         act.broken_rule(self.me).map_or(Ok(()), |rule| Err(self.violation(Act::Local(rule, act), evidence)))
     }
 
-    pub fn node(&mut self) -> &mut Node<'a> {
+    pub(super) fn node(&mut self) -> &mut Node<'a> {
         &mut self.nodes[self.me]
     }
 }

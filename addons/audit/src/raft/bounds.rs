@@ -28,12 +28,12 @@ pub(super) struct TermBound {
 }
 
 impl LogBound {
-    pub fn evidence(&self) -> [usize; 2] {
+    pub(crate) fn evidence(&self) -> [usize; 2] {
         [self.request.unwrap_or(self.event), self.event]
     }
 
     /// Returns whether the sender of `append` also has the entry `last`, and so will not remove it.
-    pub fn is_shared_by(&self, log: &Log, append: &Message) -> bool {
+    pub(crate) fn is_shared_by(&self, log: &Log, append: &Message) -> bool {
         let is_append = |message: &Message| message.class == Class::Append;
         let EntryId { term, index } = self.last;
         let is_exact = log.message(self.request.unwrap_or(self.event)).is_some_and(is_append)
@@ -44,7 +44,7 @@ impl LogBound {
     }
 
     /// Returns the term of the node's entry at `index`, if the message that proves the bound shows it.
-    pub fn term_at(&self, log: &Log, index: i64) -> Option<i64> {
+    pub(crate) fn term_at(&self, log: &Log, index: i64) -> Option<i64> {
         log.message(self.request.unwrap_or(self.event))?.term_at(index)
     }
 }

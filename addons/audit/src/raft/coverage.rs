@@ -73,7 +73,7 @@ struct Obstacle {
 
 impl Coverage {
     /// Returns whether the audit has read and checked all that the log shows to have happened.
-    pub fn is_complete(&self, log: &Log) -> bool {
+    pub(crate) fn is_complete(&self, log: &Log) -> bool {
         log.accounting.unread().is_none()
             && unlogged_node(log).is_none()
             && !omits_answers(log)
@@ -81,7 +81,7 @@ impl Coverage {
     }
 
     /// Returns the names of the fully checked rules, and an explanation of each check that was skipped.
-    pub fn summarize(&self, log: &Log, suspicions: &[Suspicion]) -> (Vec<&'static str>, Vec<String>) {
+    pub(crate) fn summarize(&self, log: &Log, suspicions: &[Suspicion]) -> (Vec<&'static str>, Vec<String>) {
         let mut checked = RULES.to_vec();
         let mut skipped = Vec::new();
         // Many programs do not log commands. Drop that rule silently, so that their logs still count as complete.

@@ -45,7 +45,7 @@ pub(super) struct Attributions {
 }
 
 impl Attributions {
-    pub fn new(
+    pub(super) fn new(
         segment: &Segment<'_>,
         earlier_runs: &EarlierRuns,
         survey: &Survey,
@@ -59,7 +59,7 @@ impl Attributions {
         Attributions { first: segment.events.start, all }
     }
 
-    pub fn of(&self, event: usize) -> Attribution {
+    pub(super) fn of(&self, event: usize) -> Attribution {
         self.all[event - self.first]
     }
 }

@@ -69,7 +69,7 @@ pub(super) struct Pending<'a> {
 
 impl<'a> Pending<'a> {
     /// Adds a request, and returns those that are evicted to make room for it.
-    pub fn push(&mut self, request: Request<'a>) -> Vec<Request<'a>> {
+    pub(super) fn push(&mut self, request: Request<'a>) -> Vec<Request<'a>> {
         self.requests.push(request);
         if self.requests.len() <= MAX_PENDING {
             return Vec::new();
@@ -79,7 +79,7 @@ impl<'a> Pending<'a> {
     }
 
     /// Returns the requests that `reply` may answer. `call` is its RPC ID, or [`NONE`].
-    pub fn matches(&self, reply: &Message, call: u32) -> Matches<'a> {
+    pub(crate) fn matches(&self, reply: &Message, call: u32) -> Matches<'a> {
         let fits = |request: &&Request<'_>| {
             request.message.from == reply.to
                 && reply.class.answers(request.message.class)
@@ -102,7 +102,7 @@ impl<'a> Pending<'a> {
     ///
     /// `is_ambiguous` says that the reply's success or origin is uncertain, and `may_lack_requests` that it may answer
     /// an unlogged request.
-    pub fn record_reply(
+    pub(crate) fn record_reply(
         &mut self,
         reply: &Message,
         matches: &Matches<'a>,

@@ -54,36 +54,36 @@ pub(super) fn runs(log: &Log) -> Vec<Segment<'_>> {
 
 impl<'a> Segment<'a> {
     /// Returns each event with its line.
-    pub fn lines(&self) -> impl DoubleEndedIterator<Item = (usize, &'a Line)> + Clone + use<'a> {
+    pub(crate) fn lines(&self) -> impl DoubleEndedIterator<Item = (usize, &'a Line)> + Clone + use<'a> {
         self.events.clone().zip(&self.log.lines[self.events.clone()])
     }
 
     /// Returns the lines that may have been printed no later than `event`.
-    pub fn lines_up_to(&self, event: usize) -> impl Iterator<Item = &'a Line> + use<'a> {
+    pub(crate) fn lines_up_to(&self, event: usize) -> impl Iterator<Item = &'a Line> + use<'a> {
         let end = if self.is_chronological { event + 1 } else { self.events.end };
         self.log.lines[self.events.start..end].iter()
     }
 
     /// Returns the sends and the receipts of Raft's messages between two nodes.
-    pub fn messages(&self) -> impl Iterator<Item = (usize, &'a Line, &'a Message)> + Clone + use<'a> {
+    pub(super) fn messages(&self) -> impl Iterator<Item = (usize, &'a Line, &'a Message)> + Clone + use<'a> {
         let log = self.log;
         let all = self.lines().filter_map(move |(event, line)| Some((event, line, log.message(event)?)));
         all.filter(|(_, _, message)| message.class.is_raft() && message.from != message.to)
     }
 
     /// Returns whether the send or receipt that is paired with `line` is in this segment.
-    pub fn is_paired(&self, line: &Line) -> bool {
+    pub(crate) fn is_paired(&self, line: &Line) -> bool {
         self.events.contains(&(line.partner as usize))
     }
 
     /// Returns whether the lines have a `life` field, which identifies the incarnation of their node.
-    pub fn has_life_ids(&self) -> bool {
+    pub(crate) fn has_life_ids(&self) -> bool {
         self.messages().next().is_some_and(|(_, line, _)| line.life != NONE)
     }
 
     /// Returns whether a file has a request for votes in the first term after other traffic, as if another run began
     /// there.
-    pub fn may_hide_runs(&self) -> bool {
+    pub(crate) fn may_hide_runs(&self) -> bool {
         if self.has_life_ids() {
             return false;
         }
@@ -105,7 +105,7 @@ impl<'a> Segment<'a> {
     /// Returns whether another run may begin in unread lines between the events `earlier` and `later`.
     ///
     /// A run begins with the starts of its nodes, or else with its first election, which takes at least two lines.
-    pub fn may_hide_run_start(&self, earlier: usize, later: usize) -> bool {
+    pub(crate) fn may_hide_run_start(&self, earlier: usize, later: usize) -> bool {
         let events = if self.is_chronological { earlier + 1..later + 1 } else { self.events.clone() };
         let lines = &self.log.lines[events];
         let has_starts = self.lines().any(|(_, line)| line.detail == Detail::FirstStart);
@@ -115,7 +115,7 @@ impl<'a> Segment<'a> {
     }
 
     /// Splits a run at each event with which another run may begin.
-    pub fn split(&self) -> Vec<Segment<'a>> {
+    pub(super) fn split(&self) -> Vec<Segment<'a>> {
         if self.has_life_ids() {
             return vec![self.clone()];
         }
@@ -166,7 +166,7 @@ impl<'a> Segment<'a> {
 impl EarlierRuns {
     /// Adds the undelivered messages and unanswered requests of `segment`. If it is a whole run, they replace the older
     /// ones.
-    pub fn after(self, segment: &Segment<'_>) -> EarlierRuns {
+    pub(super) fn after(self, segment: &Segment<'_>) -> EarlierRuns {
         let is_cluster_still_running = self.is_cluster_still_running;
         // No segment follows the last one, so its messages need not be counted.
         if segment.events.end == segment.log.len() {

@@ -58,7 +58,7 @@ pub(super) struct Survey {
 }
 
 impl Survey {
-    pub fn new(segment: &Segment<'_>, earlier_runs: &EarlierRuns) -> Survey {
+    pub(super) fn new(segment: &Segment<'_>, earlier_runs: &EarlierRuns) -> Survey {
         let nodes = segment.log.nodes.len();
         let mut survey = Survey {
             terms: Terms::default(),
@@ -303,12 +303,12 @@ impl Survey {
     }
 
     /// Returns whether the segment has a send of this class. Otherwise the program may not log them.
-    pub fn sends(&self, class: Class) -> bool {
+    pub(super) fn sends(&self, class: Class) -> bool {
         self.sent & class_bit(class) != 0
     }
 
     /// Returns whether the segment has a receipt of this class. Otherwise the program may not log them.
-    pub fn receives(&self, class: Class) -> bool {
+    pub(crate) fn receives(&self, class: Class) -> bool {
         self.received & class_bit(class) != 0
     }
 }

@@ -73,18 +73,18 @@ pub(super) struct Terms(BTreeMap<(usize, i64), TermRecord>);
 
 impl Terms {
     /// Returns the record of a term of `node`, which is empty at first.
-    pub fn entry(&mut self, node: usize, term: i64) -> &mut TermRecord {
+    pub(super) fn entry(&mut self, node: usize, term: i64) -> &mut TermRecord {
         self.0.entry((node, term)).or_default()
     }
 
-    pub fn get(&self, node: usize, term: i64) -> Option<&TermRecord> {
+    pub(super) fn get(&self, node: usize, term: i64) -> Option<&TermRecord> {
         self.0.get(&(node, term))
     }
 }
 
 impl TermRecord {
     /// Returns the record of `node`, which is empty at first.
-    pub fn peer(&mut self, node: u16) -> &mut Peer {
+    pub(crate) fn peer(&mut self, node: u16) -> &mut Peer {
         let index = self.peers.binary_search_by_key(&node, |peer| peer.node).unwrap_or_else(|index| {
             self.peers.insert(index, Peer { node, ..Peer::default() });
             index

@@ -5,7 +5,7 @@ use super::verdict::abridged_list;
 use crate::answer::{Detail, Finding};
 
 /// Lists each message with its vector clock and the messages that are concurrent with it.
-pub fn detail(execution: &Execution<'_>) -> Detail {
+pub(crate) fn detail(execution: &Execution<'_>) -> Detail {
     let title = "Vector clocks".to_owned();
     let unsent = execution.unsent_messages();
     if !unsent.is_empty() {

@@ -150,12 +150,12 @@ impl<'a> Execution<'a> {
     }
 
     /// Returns the message of an event, or `None` for a crash.
-    pub fn message_at(&self, cell: Cell) -> Option<usize> {
+    pub(crate) fn message_at(&self, cell: Cell) -> Option<usize> {
         self.message_indices[cell.row][cell.column]
     }
 
     /// Returns the events of a row.
-    pub fn cells(&self, row: usize) -> impl Iterator<Item = Cell> + use<> {
+    pub(crate) fn cells(&self, row: usize) -> impl Iterator<Item = Cell> + use<> {
         (0..self.message_indices[row].len()).map(move |column| Cell { row, column })
     }
 

@@ -12,7 +12,7 @@ use consensus_simulation::english::{self, form};
 const AGREEMENT: &str = "Agreement holds: all correct processes deliver the same messages.";
 
 /// Reports messages that are never sent, delivered twice, or not delivered.
-pub fn findings(execution: &Execution<'_>) -> Vec<Finding> {
+pub(crate) fn findings(execution: &Execution<'_>) -> Vec<Finding> {
     [
         check_no_creation(execution),
         check_no_duplication(execution),
@@ -26,7 +26,7 @@ pub fn findings(execution: &Execution<'_>) -> Vec<Finding> {
 
 /// Names the messages that lack a send, which may be a typing error or a violation. Returns `None` if all messages lack
 /// one, because exercises often show only deliveries.
-pub fn describe_unsent(execution: &Execution<'_>) -> Option<String> {
+pub(crate) fn describe_unsent(execution: &Execution<'_>) -> Option<String> {
     let unsent = execution.unsent_messages();
     if unsent.is_empty() || unsent.len() == execution.messages.len() {
         return None;
@@ -35,7 +35,7 @@ pub fn describe_unsent(execution: &Execution<'_>) -> Option<String> {
 }
 
 /// Names the processes that receive messages but deliver none. They trivially satisfy every order.
-pub fn describe_non_delivering(execution: &Execution<'_>) -> Option<String> {
+pub(crate) fn describe_non_delivering(execution: &Execution<'_>) -> Option<String> {
     let receives =
         |cell| execution.message_at(cell).is_some_and(|message| execution.arrival(cell.row, message) == Some(cell));
     let is_idle = |row: &usize| {

@@ -42,7 +42,7 @@ struct Simulation<'a> {
 }
 
 /// Describes what a protocol that enforces `order` holds back, and the resulting deliveries of each process.
-pub fn detail(execution: &Execution<'_>, order: Order) -> Detail {
+pub(crate) fn detail(execution: &Execution<'_>, order: Order) -> Detail {
     let process = Process { delivered: vec![0; execution.row_count()], ..Process::default() };
     let mut simulation = Simulation {
         execution,

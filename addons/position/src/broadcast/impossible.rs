@@ -7,7 +7,7 @@ use crate::answer::{Cell, Finding};
 use crate::position::Event;
 
 /// Returns one finding per contradiction. The list is empty if the diagram can occur.
-pub fn contradictions(execution: &Execution<'_>) -> Vec<Finding> {
+pub(crate) fn contradictions(execution: &Execution<'_>) -> Vec<Finding> {
     let messages = 0..execution.messages.len();
     let mut findings = Vec::from_iter(messages.clone().filter_map(|message| sent_twice(execution, message)));
     // Cycles are undefined if a message has two sends, because an arrival could belong to either.

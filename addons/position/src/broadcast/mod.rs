@@ -26,7 +26,7 @@ use std::collections::BTreeSet;
 use verdict::Verdict;
 
 /// Checks a diagram and explains the result.
-pub fn answer(diagram: &Diagram) -> Answer {
+pub(crate) fn answer(diagram: &Diagram) -> Answer {
     let execution = Execution::of(diagram);
     let contradictions = impossible::contradictions(&execution);
     if !contradictions.is_empty() {

@@ -24,7 +24,7 @@ struct Pair {
 }
 
 /// Returns whether the diagram satisfies `order`, with the reason.
-pub fn check(execution: &Execution<'_>, order: Order) -> Verdict {
+pub(super) fn check(execution: &Execution<'_>, order: Order) -> Verdict {
     let pairs = early_deliveries(execution, order);
     let name = order.name();
     if !pairs.is_empty() {

@@ -10,7 +10,7 @@ use consensus_simulation::properties::rules::{causal_order, fifo_order, total_or
 
 /// An order that makes a message wait for earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub(super) enum Order {
     Fifo,
     Causal,
 }
@@ -42,7 +42,7 @@ impl BroadcastHistory for BeforeDelivery<'_> {
 }
 
 impl Order {
-    pub fn name(self) -> &'static str {
+    pub(super) fn name(self) -> &'static str {
         match self {
             Order::Fifo => "FIFO",
             Order::Causal => "causal",
@@ -51,7 +51,7 @@ impl Order {
 
     /// Returns whether a process may deliver a message. `delivered` says how many messages of each sender it has
     /// delivered without a gap.
-    pub fn allows(self, message: &Message<'_>, delivered: &[u32]) -> bool {
+    pub(crate) fn allows(self, message: &Message<'_>, delivered: &[u32]) -> bool {
         let history = BeforeDelivery { delivered, past: &message.past, ..BeforeDelivery::default() };
         let message =
             BroadcastMessage { sender: NodeId(message.sender as u8), number: message.number, ..DUMMY_MESSAGE };
@@ -62,13 +62,13 @@ impl Order {
     }
 
     /// Returns whether `later` must wait for `earlier`.
-    pub fn must_precede(self, earlier: &Message<'_>, later: &Message<'_>) -> bool {
+    pub(crate) fn must_precede(self, earlier: &Message<'_>, later: &Message<'_>) -> bool {
         earlier.precedes(later) && (self == Order::Causal || earlier.sender == later.sender)
     }
 }
 
 /// Returns pairs of messages that two of the sequences have in opposite orders. It is empty if total order holds.
-pub fn disagreements(sequences: &[Vec<usize>]) -> Vec<(usize, usize)> {
+pub(crate) fn disagreements(sequences: &[Vec<usize>]) -> Vec<(usize, usize)> {
     let mut pairs = Vec::new();
     for sequence in sequences {
         for (node, other) in (0..).map(NodeId).zip(sequences) {

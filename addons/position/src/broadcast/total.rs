@@ -15,7 +15,7 @@ use crate::answer::{Cell, Finding};
 const ADJECTIVE: &str = "totally ordered";
 
 /// Returns whether the diagram is totally ordered, with the reason.
-pub fn check(execution: &Execution<'_>) -> Verdict {
+pub(super) fn check(execution: &Execution<'_>) -> Verdict {
     // If receives count as deliveries, a send also counts as the sender's own delivery.
     let locate = if execution.shows_only_receives { Execution::effective_delivery } else { Execution::delivery };
     let sequences = execution.sequences(locate);

@@ -11,7 +11,7 @@ const MAX_FURTHER_VIOLATIONS: usize = 20;
 const MAX_LISTED_ITEMS: usize = 8;
 
 /// Whether a diagram satisfies an order, and why.
-pub struct Verdict {
+pub(super) struct Verdict {
     /// `None` if the diagram has too little information to decide.
     pub holds: Option<bool>,
     /// The order's name in the headline, such as "causal" or "totally ordered".
@@ -24,20 +24,20 @@ pub struct Verdict {
 }
 
 /// The argument that one pair of messages breaks an order.
-pub struct Violation {
+pub(super) struct Violation {
     pub finding: Finding,
     pub at_fault: Vec<Cell>,
 }
 
 impl Verdict {
     /// Creates a verdict without violations.
-    pub fn new(holds: Option<bool>, adjective: &'static str, text: String) -> Verdict {
+    pub(super) fn new(holds: Option<bool>, adjective: &'static str, text: String) -> Verdict {
         Verdict { holds, adjective, finding: Finding::new(text), at_fault: Vec::new(), further: None }
     }
 
     /// Creates a negative verdict. `violations` must not be empty. Only the first is highlighted, so it should be the
     /// clearest.
-    pub fn broken(adjective: &'static str, mut violations: impl ExactSizeIterator<Item = Violation>) -> Verdict {
+    pub(super) fn broken(adjective: &'static str, mut violations: impl ExactSizeIterator<Item = Violation>) -> Verdict {
         let mut verdict = Verdict::new(Some(false), adjective, format!("It is not {adjective}:"));
         for (index, Violation { finding, at_fault }) in violations.by_ref().take(MAX_MAIN_VIOLATIONS).enumerate() {
             if index == 0 {
@@ -62,13 +62,13 @@ impl Verdict {
     }
 
     /// Adds a sentence to the finding.
-    pub fn add(&mut self, sentence: &str) {
+    pub(crate) fn add(&mut self, sentence: &str) {
         self.finding.text = format!("{} {sentence}", self.finding.text);
     }
 }
 
 /// Returns a list as in "a, b and c". A long list ends with the number of items that it leaves out.
-pub fn abridged_list(items: impl IntoIterator<Item = String>) -> String {
+pub(crate) fn abridged_list(items: impl IntoIterator<Item = String>) -> String {
     let mut items = Vec::from_iter(items);
     if items.len() > MAX_LISTED_ITEMS {
         let rest = items.split_off(MAX_LISTED_ITEMS - 1);
@@ -78,7 +78,7 @@ pub fn abridged_list(items: impl IntoIterator<Item = String>) -> String {
 }
 
 /// Joins clauses as in "n0 sends a, n1 sends b, and n2 sends c".
-pub fn join_clauses(clauses: impl IntoIterator<Item = String>) -> String {
+pub(crate) fn join_clauses(clauses: impl IntoIterator<Item = String>) -> String {
     let mut clauses = Vec::from_iter(clauses);
     if let [_, .., last] = &mut clauses[..] {
         last.insert_str(0, "and ");

@@ -12,7 +12,7 @@ use serde_json::json;
 const PROTOCOLS: [&str; 3] = ["best-effort", "fifo", "causal"];
 
 /// Returns a run of a possible diagram, or `None` if no protocol delivers as the diagram does.
-pub fn run(execution: &Execution<'_>) -> Option<Run> {
+pub(super) fn run(execution: &Execution<'_>) -> Option<Run> {
     if execution.messages.is_empty() || !execution.unsent_messages().is_empty() {
         return None;
     }

@@ -12,7 +12,7 @@ use consensus_views::text::{BOLD, SMALL, shortened};
 use std::ops::Range;
 
 /// The empty space around the picture.
-pub const MARGIN: f64 = 8.0;
+pub(crate) const MARGIN: f64 = 8.0;
 /// The distance from a label to its line. It leaves room for the ring that highlights an event.
 const LABEL_OFFSET: f64 = 13.0;
 /// The minimum space that an event reserves on each side.
@@ -39,7 +39,7 @@ const NAME_GAP: f64 = 8.0;
 
 /// The coordinates of everything except the legend. They do not depend on the answer, so the figures of a question and
 /// of its answer match.
-pub struct Layout {
+pub(super) struct Layout {
     /// The x coordinates at which the lines start and end.
     pub left: f64,
     pub right: f64,
@@ -70,7 +70,7 @@ struct Occupied {
 }
 
 impl Layout {
-    pub fn of(execution: &Execution<'_>, show_clocks: bool) -> Layout {
+    pub(super) fn of(execution: &Execution<'_>, show_clocks: bool) -> Layout {
         let nodes = &execution.diagram.nodes;
         let clock = |cell: Cell| if show_clocks { execution.clock(cell) } else { None };
         let has_clocks = execution.order.iter().any(|cell| clock(*cell).is_some());
@@ -115,11 +115,11 @@ impl Layout {
     }
 
     /// Returns the y coordinate of a row's line.
-    pub fn y(&self, row: usize) -> f64 {
+    pub(super) fn y(&self, row: usize) -> f64 {
         self.row_height * (row as f64 + 0.5)
     }
 
-    pub fn location(&self, cell: Cell) -> Point {
+    pub(super) fn location(&self, cell: Cell) -> Point {
         self.locations[cell.row][cell.column]
     }
 }

@@ -24,7 +24,6 @@ const MIN_BAND_HALF_HEIGHT: f64 = 2.0;
 
 /// A finished diagram, with its origin at (0, 0) and no background.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Picture {
     pub drawing: Drawing,
     pub width: f64,

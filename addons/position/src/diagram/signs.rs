@@ -8,7 +8,7 @@ use consensus_views::text::SMALL;
 use std::collections::BTreeSet;
 
 /// The radius of the ring that highlights an event.
-pub const RING_RADIUS: f64 = 11.0;
+pub(crate) const RING_RADIUS: f64 = 11.0;
 const LEGEND_LINE_HEIGHT: f64 = 26.0;
 /// The gap between a symbol in the legend and its label.
 const LABEL_GAP: f64 = 5.0;
@@ -17,7 +17,7 @@ const ENTRY_GAP: f64 = 14.0;
 
 /// A symbol in the diagram. The legend lists the symbols in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Sign {
+pub(crate) enum Sign {
     Send,
     Receive,
     HeldBack,
@@ -33,7 +33,7 @@ pub enum Sign {
 
 impl Sign {
     /// Draws the symbol centred on `at`. For a band or an arrow, draws the short sample that the legend shows.
-    pub fn draw(self, drawing: &mut Drawing, at: Point, ink: Ink) {
+    pub(crate) fn draw(self, drawing: &mut Drawing, at: Point, ink: Ink) {
         let offset = |(x, y): (f64, f64)| point(at.x + x, at.y + y);
         match self {
             Sign::Send => drawing.add(Form::Circle(at, 4.5), Style::filled(ink)),
@@ -74,12 +74,12 @@ impl Sign {
 }
 
 /// Draws the band that marks the interval in which a process holds a message back.
-pub fn draw_band(drawing: &mut Drawing, area: Rect, ink: Ink) {
+pub(crate) fn draw_band(drawing: &mut Drawing, area: Rect, ink: Ink) {
     drawing.add(Form::Box(area, 2.0), Style::tinted(ink, Stroke::dotted(ink, 1.0)));
 }
 
 /// Draws the legend from its top left `corner`, wrapping at `right`. Returns its bottom right corner.
-pub fn draw_legend(drawing: &mut Drawing, signs: &BTreeSet<Sign>, corner: Point, right: f64) -> Point {
+pub(crate) fn draw_legend(drawing: &mut Drawing, signs: &BTreeSet<Sign>, corner: Point, right: f64) -> Point {
     let mut next = point(corner.x, corner.y + LEGEND_LINE_HEIGHT / 2.0);
     let mut end = corner;
     for sign in signs {

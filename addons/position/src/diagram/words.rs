@@ -5,7 +5,7 @@ use consensus_views::english::count;
 use std::collections::BTreeSet;
 
 /// Lists the events of each process, and notes which are highlighted (`at_fault`). `show_clocks` adds vector clocks.
-pub fn description(execution: &Execution<'_>, at_fault: &BTreeSet<Cell>, show_clocks: bool) -> String {
+pub(crate) fn description(execution: &Execution<'_>, at_fault: &BTreeSet<Cell>, show_clocks: bool) -> String {
     let describe_event = |cell: Cell| {
         let action = execution.action(cell);
         let clock = match execution.clock(cell) {

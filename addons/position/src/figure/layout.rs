@@ -14,7 +14,7 @@ const NODE_GAP: i32 = 4;
 
 /// The size of the cells.
 #[derive(Clone, Copy)]
-pub struct Scale {
+pub(super) struct Scale {
     font: Font,
     min_width: i32,
     height: i32,
@@ -24,12 +24,12 @@ pub struct Scale {
     gap: i32,
 }
 
-pub const LARGE: Scale = Scale { font: Font(14, true), min_width: 30, height: 26, padding: 10, gap: 4 };
-pub const MEDIUM: Scale = Scale { font: Font(12, true), min_width: 22, height: 20, padding: 5, gap: 3 };
-pub const TIGHT: Scale = Scale { font: Font(11, true), min_width: 15, height: 20, padding: 2, gap: 1 };
+pub(crate) const LARGE: Scale = Scale { font: Font(14, true), min_width: 30, height: 26, padding: 10, gap: 4 };
+pub(crate) const MEDIUM: Scale = Scale { font: Font(12, true), min_width: 22, height: 20, padding: 5, gap: 3 };
+pub(crate) const TIGHT: Scale = Scale { font: Font(11, true), min_width: 15, height: 20, padding: 2, gap: 1 };
 
 /// The dimensions of a table.
-pub struct Layout {
+pub(super) struct Layout {
     font: Font,
     /// The width and height of a node symbol.
     node_size: At,
@@ -46,7 +46,7 @@ pub struct Layout {
 
 impl Layout {
     /// Computes a layout that is large enough for each of `tables`.
-    pub fn of(tables: &[Table], Scale { font, min_width, height, padding, gap }: Scale) -> Layout {
+    pub(super) fn of(tables: &[Table], Scale { font, min_width, height, padding, gap }: Scale) -> Layout {
         let rows = || tables.iter().flat_map(|table| &table.rows);
         let has_commands = tables.iter().any(Table::has_commands);
         let node_height = height + 2;
@@ -74,12 +74,12 @@ impl Layout {
     }
 
     /// Returns the left edge and the width of each column.
-    pub fn columns(&self) -> &[(i32, i32)] {
+    pub(crate) fn columns(&self) -> &[(i32, i32)] {
         &self.columns
     }
 
     /// Returns the y coordinate of each row's centre, and the table's height. `heights` has a minimum for each row.
-    pub fn row_centres(&self, heights: impl Iterator<Item = i32>) -> (Vec<i32>, i32) {
+    pub(crate) fn row_centres(&self, heights: impl Iterator<Item = i32>) -> (Vec<i32>, i32) {
         let mut row_centres = Vec::new();
         let mut bottom = HEADER_HEIGHT;
         for height in heights.map(|height| height.max(self.min_row_height)) {
@@ -90,7 +90,12 @@ impl Layout {
     }
 
     /// Draws `table`. `highlight` maps a row and a column to the highlight of that cell.
-    pub fn draw(&self, table: &Table, row_centres: &[i32], highlight: impl Fn(usize, usize) -> Highlight) -> Drawing {
+    pub(crate) fn draw(
+        &self,
+        table: &Table,
+        row_centres: &[i32],
+        highlight: impl Fn(usize, usize) -> Highlight,
+    ) -> Drawing {
         let mut drawing = Drawing::default();
         let term_x = self.node_size.0 + (NODE_GAP + self.term_width) / 2;
         let heading_y = HEADER_HEIGHT / 2 - 1;

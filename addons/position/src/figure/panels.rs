@@ -14,7 +14,7 @@ use consensus_figures::figure::storyboard::{LOST, Mark, NEW, draw_mark};
 const HALF_MARKED_CELL_HEIGHT: i32 = 10;
 
 /// Draws the panels for a sheet of this width, or a wider one if a single panel needs that.
-pub fn draw(position: &Position, panels: &[Panel], width: i32) -> Sheet {
+pub(crate) fn draw(position: &Position, panels: &[Panel], width: i32) -> Sheet {
     let has_commands = Table::of(position).is_some_and(|table| table.has_commands());
     let tables = Vec::from_iter(panels.iter().filter_map(|panel| panel_table(panel, has_commands)));
     let (grid_columns, layout) = arrange(&tables, width);

@@ -31,14 +31,14 @@ const PREFERRED_TEXT_WIDTH: i32 = 260;
 const MIN_FINDINGS_WIDTH: i32 = 300;
 
 /// Draws a position for a sheet of this width, with the assumptions that a student needs.
-pub fn question(position: &Position, width: i32) -> Sheet {
+pub(super) fn question(position: &Position, width: i32) -> Sheet {
     let mut sheet = draw(position, None, width);
     sheet.notes.push(words::assumptions(position));
     sheet
 }
 
 /// Draws a position with the highlights and remarks of `answer`, and adds `details` as notes.
-pub fn answer(position: &Position, answer: &Answer, details: &[Detail], width: i32) -> Sheet {
+pub(super) fn answer(position: &Position, answer: &Answer, details: &[Detail], width: i32) -> Sheet {
     let mut sheet = draw(position, Some(answer), width);
     sheet.notes.extend(details.iter().map(words::detail));
     sheet.notes.push(answer.assumptions.clone());

@@ -9,15 +9,15 @@ use consensus_figures::figure::symbol::Symbol;
 use consensus_views::text::{Font, SMALL};
 
 /// The font of the nodes' names.
-pub const NAME_FONT: Font = Font(SMALL.0, true);
+pub(crate) const NAME_FONT: Font = Font(SMALL.0, true);
 /// The height that a command adds to a cell.
-pub const COMMAND_HEIGHT: i32 = 12;
+pub(crate) const COMMAND_HEIGHT: i32 = 12;
 /// The width and height of a symbol in the legend.
-pub const LEGEND_SYMBOL_SIZE: i32 = 16;
+pub(crate) const LEGEND_SYMBOL_SIZE: i32 = 16;
 
 /// How a cell is highlighted in the figure of an answer.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Highlight {
+pub(crate) enum Highlight {
     Plain,
     /// The cell makes the state impossible.
     AtFault,
@@ -27,7 +27,7 @@ pub enum Highlight {
 
 impl Highlight {
     /// Returns the label for the legend, or `None` for a plain cell.
-    pub fn meaning(self) -> Option<&'static str> {
+    pub(crate) fn meaning(self) -> Option<&'static str> {
         match self {
             Highlight::Plain => None,
             Highlight::AtFault => Some(words::AT_FAULT),
@@ -37,7 +37,7 @@ impl Highlight {
 }
 
 /// Draws a node whose left edge is centred on `(x, y)`. A leader is filled, and a crashed node is crossed out.
-pub fn node(drawing: &mut Drawing, row: &Row, (x, y): At, (width, height): At) {
+pub(super) fn node(drawing: &mut Drawing, row: &Row, (x, y): At, (width, height): At) {
     let (fill, ink) = if row.leads { (Ink::Text, Ink::Paper) } else { (Ink::Paper, Ink::Text) };
     let outline = if row.down { Stroke::solid(Ink::Alarm, 1.2) } else { Stroke::solid(Ink::Text, 1.6) };
     let top = y - height / 2;
@@ -55,7 +55,7 @@ pub fn node(drawing: &mut Drawing, row: &Row, (x, y): At, (width, height): At) {
 }
 
 /// Draws a cell whose left edge is centred on `(x, y)`. `None` draws a hole in a log.
-pub fn cell(
+pub(crate) fn cell(
     drawing: &mut Drawing,
     cell: Option<&Cell>,
     highlight: Highlight,
@@ -82,7 +82,7 @@ pub fn cell(
 }
 
 /// Creates a legend symbol from the shapes that `draw` adds to the right of the origin.
-pub fn legend_symbol(draw: impl FnOnce(&mut Drawing)) -> Symbol {
+pub(crate) fn legend_symbol(draw: impl FnOnce(&mut Drawing)) -> Symbol {
     let mut drawing = Drawing::default();
     draw(&mut drawing);
     Symbol::Shapes(drawing, LEGEND_SYMBOL_SIZE)

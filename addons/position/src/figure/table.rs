@@ -8,17 +8,17 @@ use consensus_views::colour::{self, COLOURS};
 
 /// Returns the colour index of a term's entries, matching the CSS classes `own-0` to `own-5`. It depends only on the
 /// term, so editing one cell never recolours the others.
-pub fn term_colour(term: Term) -> u8 {
+pub(crate) fn term_colour(term: Term) -> u8 {
     term.saturating_sub(1) % COLOURS as u8
 }
 
 /// Returns the colour index of a proposed value, which is the same as in a simulated run.
-pub fn value_colour(value: &str) -> u8 {
+pub(crate) fn value_colour(value: &str) -> u8 {
     colour::of_text(value)
 }
 
 /// A position as rows of cells.
-pub struct Table {
+pub(crate) struct Table {
     pub headings: Vec<String>,
     /// Whether the rows are logs, whose headings are indexes.
     pub has_logs: bool,
@@ -27,7 +27,7 @@ pub struct Table {
 
 /// One node.
 #[derive(Default)]
-pub struct Row {
+pub(crate) struct Row {
     pub name: String,
     pub leads: bool,
     pub down: bool,
@@ -43,7 +43,7 @@ pub struct Row {
 
 /// An entry, a promise or a proposal.
 #[derive(Clone, Default, PartialEq)]
-pub struct Cell {
+pub(crate) struct Cell {
     pub text: String,
     /// The command below the term; empty if it has none.
     pub command: String,
@@ -54,7 +54,7 @@ pub struct Cell {
 
 impl Table {
     /// Returns the table of a position, or `None` for a broadcast diagram.
-    pub fn of(position: &Position) -> Option<Table> {
+    pub(crate) fn of(position: &Position) -> Option<Table> {
         match position {
             Position::Raft(logs) => Some(Table::of_logs(logs)),
             Position::Paxos(acceptors) => Some(Table::of_acceptors(acceptors)),
@@ -62,7 +62,7 @@ impl Table {
         }
     }
 
-    pub fn of_logs(logs: &Logs) -> Table {
+    pub(crate) fn of_logs(logs: &Logs) -> Table {
         let cell = |entry: &Entry| Cell {
             text: entry.term.to_string(),
             command: entry.command.clone().unwrap_or_default(),
@@ -90,7 +90,7 @@ impl Table {
         Table { headings: (1..=length).map(|index| index.to_string()).collect(), has_logs: true, rows }
     }
 
-    pub fn of_acceptors(acceptors: &Acceptors) -> Table {
+    pub(crate) fn of_acceptors(acceptors: &Acceptors) -> Table {
         let plain = |text: &str| Cell { text: text.to_owned(), ..Cell::default() };
         let blank = |text: &str| Cell { is_blank: true, ..plain(text) };
         let row = |node: &Acceptor| {
@@ -123,17 +123,17 @@ impl Table {
         self.rows.get(row)?.cells.get(column)?.as_ref()
     }
 
-    pub fn has_commands(&self) -> bool {
+    pub(crate) fn has_commands(&self) -> bool {
         self.rows.iter().flat_map(|row| row.cells.iter().flatten()).any(|cell| !cell.command.is_empty())
     }
 
-    pub fn has_holes(&self) -> bool {
+    pub(crate) fn has_holes(&self) -> bool {
         self.rows.iter().any(|row| row.cells.contains(&None))
     }
 
     /// Returns how a cell has changed since `before`. An overwritten log entry counts as lost, whereas a replaced
     /// promise or proposal counts as new, because replacing those is normal.
-    pub fn change(&self, before: &Table, row: usize, column: usize) -> Option<Mark> {
+    pub(crate) fn change(&self, before: &Table, row: usize, column: usize) -> Option<Mark> {
         match (before.cell(row, column), self.cell(row, column)) {
             (old, new) if old == new => None,
             (Some(_), _) if self.has_logs => Some(Mark::Lost),
@@ -142,7 +142,7 @@ impl Table {
     }
 
     /// Describes a row for the alt text. `mark` returns the label of a column's highlight, if any.
-    pub fn describe(&self, row: &Row, mark: impl Fn(usize) -> Option<&'static str>) -> String {
+    pub(crate) fn describe(&self, row: &Row, mark: impl Fn(usize) -> Option<&'static str>) -> String {
         let cell = |(column, cell): (usize, &Option<Cell>)| {
             let heading = if self.has_logs { "" } else { &self.headings[column] };
             let (text, command) = cell.as_ref().map_or((words::HOLE, ""), |cell| (&cell.text, &cell.command));

@@ -20,7 +20,7 @@ use consensus_simulation::sorting::CompactSort;
 
 /// Whether a value is chosen, considering all runs that lead to the position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Chosen {
+pub(super) enum Chosen {
     /// A majority shows this proposal.
     Now(Rank, Value),
     /// The value is chosen in every run, although the rows do not show it.
@@ -34,7 +34,7 @@ pub enum Chosen {
 impl Chosen {
     /// Returns the verdict with a history that shows it, or `None` if the position cannot occur. Where possible, that
     /// history chooses nothing.
-    pub fn decide(cluster: &Cluster<'_>, budget: &Budget) -> Result<Option<(Chosen, History)>, GaveUp> {
+    pub(crate) fn decide(cluster: &Cluster<'_>, budget: &Budget) -> Result<Option<(Chosen, History)>, GaveUp> {
         let proposals = cluster.proposals();
         let on_majority = proposals.iter().find(|(rank, _)| cluster.holders(*rank).len() >= cluster.majority());
         let value = proposals.last().map_or(cluster.fresh_value(), |(_, value)| *value);
@@ -50,7 +50,7 @@ impl Chosen {
     }
 
     /// Returns the value that is certain to have been chosen.
-    pub fn value(self) -> Option<Value> {
+    pub(super) fn value(self) -> Option<Value> {
         match self {
             Chosen::Now(_, value) | Chosen::Earlier(value) => Some(value),
             Chosen::Perhaps(_) | Chosen::No => None,
@@ -58,7 +58,7 @@ impl Chosen {
     }
 
     /// Returns the verdict as a clause that follows "This state can occur,".
-    pub fn clause(self, cluster: &Cluster<'_>) -> String {
+    pub(crate) fn clause(self, cluster: &Cluster<'_>) -> String {
         match self {
             Chosen::Now(_, value) => format!("and {} is chosen", cluster.values[value]),
             Chosen::Earlier(value) => format!("and {} must have been chosen", cluster.values[value]),
@@ -68,7 +68,7 @@ impl Chosen {
     }
 
     /// Returns the argument for the verdict.
-    pub fn findings(self, cluster: &Cluster<'_>, history: &History) -> Vec<Finding> {
+    pub(crate) fn findings(self, cluster: &Cluster<'_>, history: &History) -> Vec<Finding> {
         match self {
             Chosen::Now(rank, value) => {
                 let text = format!(

@@ -14,19 +14,19 @@ use consensus_simulation::sorting::CompactSort;
 use std::collections::BTreeSet;
 
 /// An index into [`Cluster::values`].
-pub type Value = usize;
+pub(super) type Value = usize;
 
 /// The table column that shows an acceptor's promise.
-pub const PROMISE: usize = 0;
+pub(crate) const PROMISE: usize = 0;
 /// The table column that shows an acceptor's accepted proposal.
-pub const PROPOSAL: usize = 1;
+pub(crate) const PROPOSAL: usize = 1;
 
 /// More unused ballots than any history needs.
-pub const SPARE_BALLOTS: Rank = 1000;
+pub(crate) const SPARE_BALLOTS: Rank = 1000;
 
 /// One acceptor.
 #[derive(Clone, Debug, Default)]
-pub struct Row {
+pub(super) struct Row {
     pub is_known: bool,
     /// Its promise, or 0 for none, if that is known.
     pub promised: Option<Rank>,
@@ -63,12 +63,12 @@ impl Row {
     }
 
     /// Returns the proposals that it is known to have accepted, in ascending order.
-    pub fn proposals(&self) -> &[(Rank, Value)] {
+    pub(super) fn proposals(&self) -> &[(Rank, Value)] {
         self.all_accepted.as_deref().unwrap_or(self.accepted.as_slice())
     }
 
     /// Returns the ballots that it is known to have promised, in ascending order.
-    pub fn promises(&self) -> &[Rank] {
+    pub(super) fn promises(&self) -> &[Rank] {
         let last = if self.promised == Some(0) { &[] } else { self.promised.as_slice() };
         self.all_promised.as_deref().unwrap_or(last)
     }
@@ -76,7 +76,7 @@ impl Row {
 
 /// All acceptors.
 #[derive(Clone)]
-pub struct Cluster<'a> {
+pub(super) struct Cluster<'a> {
     pub input: &'a Acceptors,
     pub numbering: Numbering,
     pub rows: Vec<Row>,
@@ -85,7 +85,7 @@ pub struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub fn of(input: &'a Acceptors) -> Cluster<'a> {
+    pub(super) fn of(input: &'a Acceptors) -> Cluster<'a> {
         let numbering = Numbering::of(input);
         let mut values: Vec<&str> = Vec::new();
         let rows = input.nodes.iter().map(|node| Row::new(node, &numbering, &mut values)).collect();
@@ -95,7 +95,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns a copy with all ranks multiplied by [`SPARE_BALLOTS`], which leaves unused ballots between the given
     /// ones.
-    pub fn spread(&self) -> Cluster<'a> {
+    pub(crate) fn spread(&self) -> Cluster<'a> {
         let spread = |row: &Row| Row {
             promised: row.promised.map(|rank| rank * SPARE_BALLOTS),
             accepted: row.accepted.map(|(rank, value)| (rank * SPARE_BALLOTS, value)),
@@ -110,18 +110,18 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns the cluster with unknown rows added, up to `nodes` rows.
-    pub fn enlarged(&self, nodes: usize) -> Cluster<'a> {
+    pub(crate) fn enlarged(&self, nodes: usize) -> Cluster<'a> {
         let mut enlarged = self.clone();
         enlarged.rows.resize(nodes, Row::default());
         enlarged
     }
 
     /// Returns the value that represents all values that the input does not mention.
-    pub fn fresh_value(&self) -> Value {
+    pub(crate) fn fresh_value(&self) -> Value {
         self.values.len() - 1
     }
 
-    pub fn majority(&self) -> usize {
+    pub(crate) fn majority(&self) -> usize {
         majority(self.rows.len())
     }
 
@@ -129,149 +129,149 @@ impl<'a> Cluster<'a> {
     ///
     /// This is the size of the smallest set that intersects every majority: once that many acceptors have accepted
     /// something, every later ballot must adopt one of their values.
-    pub fn max_values(&self) -> usize {
+    pub(crate) fn max_values(&self) -> usize {
         self.rows.len() - self.majority() + 1
     }
 
-    pub fn all(&self) -> NodeSet {
+    pub(super) fn all(&self) -> NodeSet {
         NodeSet::all(self.rows.len())
     }
 
-    pub fn up(&self) -> NodeSet {
+    pub(super) fn up(&self) -> NodeSet {
         self.all().iter().filter(|node| self.input.nodes.get(node.index()).is_none_or(|input| !input.down)).collect()
     }
 
-    pub fn select(&self, predicate: impl Fn(&Row) -> bool) -> NodeSet {
+    pub(crate) fn select(&self, predicate: impl Fn(&Row) -> bool) -> NodeSet {
         self.all().iter().filter(|node| predicate(&self.rows[node.index()])).collect()
     }
 
-    pub fn unknown(&self) -> NodeSet {
+    pub(crate) fn unknown(&self) -> NodeSet {
         self.select(|row| !row.is_known)
     }
 
     /// Returns the rows that show a proposal of `ballot`, as their last one or in their history.
-    pub fn holders(&self, ballot: Rank) -> NodeSet {
+    pub(super) fn holders(&self, ballot: Rank) -> NodeSet {
         self.select(|row| row.proposals().iter().any(|(rank, _)| *rank == ballot))
     }
 
     /// Returns the rows that show a promise of `ballot`.
-    pub fn promisers(&self, ballot: Rank) -> NodeSet {
+    pub(crate) fn promisers(&self, ballot: Rank) -> NodeSet {
         self.select(|row| row.promises().contains(&ballot))
     }
 
     /// Returns the rows whose history is given.
-    pub fn rows_with_history(&self) -> NodeSet {
+    pub(crate) fn rows_with_history(&self) -> NodeSet {
         self.select(|row| row.all_accepted.is_some())
     }
 
     /// Returns the rows that may have promised `ballot`.
-    pub fn may_have_promised(&self, ballot: Rank) -> NodeSet {
+    pub(crate) fn may_have_promised(&self, ballot: Rank) -> NodeSet {
         let listed = self.select(|row| row.all_promised.is_some());
         self.may_have_promised_from(ballot).difference(listed).union(self.promisers(ballot))
     }
 
     /// Returns the rows that may have promised `ballot` or a higher one.
-    pub fn may_have_promised_from(&self, ballot: Rank) -> NodeSet {
+    pub(crate) fn may_have_promised_from(&self, ballot: Rank) -> NodeSet {
         self.select(|row| row.promised.is_none() || row.promises().last().is_some_and(|last| *last >= ballot))
     }
 
     /// Returns the rows that can promise `ballot`, in the past or in the future.
-    pub fn may_ever_promise(&self, ballot: Rank) -> NodeSet {
+    pub(crate) fn may_ever_promise(&self, ballot: Rank) -> NodeSet {
         self.may_have_promised(ballot).union(self.may_still_accept(ballot))
     }
 
     /// Returns the rows that may have accepted a proposal of `ballot` without showing it.
-    pub fn may_have_accepted(&self, ballot: Rank) -> NodeSet {
+    pub(crate) fn may_have_accepted(&self, ballot: Rank) -> NodeSet {
         self.may_have_accepted_above(ballot).difference(self.rows_with_history())
     }
 
     /// Returns whether the input shows every proposal that any acceptor has ever accepted.
-    pub fn shows_all_acceptances(&self) -> bool {
+    pub(crate) fn shows_all_acceptances(&self) -> bool {
         self.may_have_accepted(0).is_empty()
     }
 
     /// Returns the rows that may have accepted a proposal above `ballot`.
-    pub fn may_have_accepted_above(&self, ballot: Rank) -> NodeSet {
+    pub(crate) fn may_have_accepted_above(&self, ballot: Rank) -> NodeSet {
         self.select(|row| !row.is_known || row.accepted.is_some_and(|(rank, _)| rank > ballot))
     }
 
     /// Returns the rows that can still accept a proposal of `ballot`.
-    pub fn may_still_accept(&self, ballot: Rank) -> NodeSet {
+    pub(crate) fn may_still_accept(&self, ballot: Rank) -> NodeSet {
         self.select(|row| row.promised.unwrap_or(0) <= ballot && row.accepted.is_none_or(|(rank, _)| rank < ballot))
     }
 
     /// Returns the rows whose promise is below their accepted ballot.
-    pub fn lagging_promises(&self) -> NodeSet {
+    pub(crate) fn lagging_promises(&self) -> NodeSet {
         self.select(|row| row.promised.zip(row.accepted).is_some_and(|(promised, (rank, _))| promised < rank))
     }
 
     /// Returns the given proposals, in ascending order.
-    pub fn proposals(&self) -> Vec<(Rank, Value)> {
+    pub(super) fn proposals(&self) -> Vec<(Rank, Value)> {
         self.rows.iter().flat_map(Row::proposals).copied().collect::<BTreeSet<_>>().into_iter().collect()
     }
 
     /// Returns two given proposals with the same ballot but different values, which no run can produce.
-    pub fn proposals_sharing_ballot(&self) -> Option<[(Rank, Value); 2]> {
+    pub(crate) fn proposals_sharing_ballot(&self) -> Option<[(Rank, Value); 2]> {
         let proposals = self.proposals();
         let mut neighbours = proposals.windows(2).map(|pair| [pair[0], pair[1]]);
         neighbours.find(|[(first_rank, _), (second_rank, _)]| first_rank == second_rank)
     }
 
     /// Returns the highest given proposal of some rows.
-    pub fn highest(&self, rows: NodeSet) -> Option<(Rank, Value)> {
+    pub(crate) fn highest(&self, rows: NodeSet) -> Option<(Rank, Value)> {
         rows.iter().filter_map(|node| self.rows[node.index()].accepted).max()
     }
 
     /// Returns the given ballots, whether promised or accepted.
-    pub fn ballots(&self) -> BTreeSet<Rank> {
+    pub(crate) fn ballots(&self) -> BTreeSet<Rank> {
         let accepted = self.rows.iter().flat_map(Row::proposals).map(|(rank, _)| rank);
         self.rows.iter().flat_map(Row::promises).chain(accepted).copied().collect()
     }
 
     /// Returns the minimal majorities among `members`, in lexicographic order.
-    pub fn quorums(&self, members: NodeSet) -> Vec<NodeSet> {
+    pub(crate) fn quorums(&self, members: NodeSet) -> Vec<NodeSet> {
         let mut quorums: Vec<NodeSet> = subsets(members).filter(|set| set.len() == self.majority()).collect();
         // Reversing the bit mask makes the first node the most significant.
         quorums.compact_sort_by_key(|quorum| std::cmp::Reverse(quorum.0.reverse_bits()));
         quorums
     }
 
-    pub fn ballot(&self, rank: Rank) -> Ballot {
+    pub(crate) fn ballot(&self, rank: Rank) -> Ballot {
         self.numbering.ballot(rank)
     }
 
-    pub fn name(&self, node: NodeId) -> &'a str {
+    pub(super) fn name(&self, node: NodeId) -> &'a str {
         &self.input.nodes[node.index()].name
     }
 
     /// Returns the names of rows as in "S1 and S2".
-    pub fn names(&self, rows: NodeSet) -> String {
+    pub(crate) fn names(&self, rows: NodeSet) -> String {
         and(rows.iter().map(|node| self.name(node)))
     }
 
     /// Returns the names of rows as in "S1 or S2".
-    pub fn names_with_or(&self, rows: NodeSet) -> String {
+    pub(crate) fn names_with_or(&self, rows: NodeSet) -> String {
         or(rows.iter().map(|node| self.name(node)))
     }
 
     /// Returns a proposal as in "red from ballot 3".
-    pub fn describe_proposal(&self, (rank, value): (Rank, Value)) -> String {
+    pub(crate) fn describe_proposal(&self, (rank, value): (Rank, Value)) -> String {
         format!("{} from ballot {}", self.values[value], self.ballot(rank))
     }
 
     /// Returns a phrase such as "a majority (two of three)".
-    pub fn describe_majority(&self) -> String {
+    pub(crate) fn describe_majority(&self) -> String {
         format!("a majority ({} of {})", number(self.majority()), number(self.rows.len()))
     }
 }
 
 /// Returns the cells of some rows in one column.
-pub fn cells(rows: NodeSet, column: usize) -> Vec<Cell> {
+pub(crate) fn cells(rows: NodeSet, column: usize) -> Vec<Cell> {
     rows.iter().map(|node| Cell { row: node.index(), column }).collect()
 }
 
 /// Returns all subsets of `set`, starting with the empty one.
-pub fn subsets(set: NodeSet) -> impl Iterator<Item = NodeSet> {
+pub(crate) fn subsets(set: NodeSet) -> impl Iterator<Item = NodeSet> {
     // `(subset - mask) & mask` is the next larger submask, and wraps around to 0 after the last.
     let next_subset = move |subset: &u32| Some(subset.wrapping_sub(set.0) & set.0).filter(|next| *next > 0);
     std::iter::successors(Some(0), next_subset).map(NodeSet)

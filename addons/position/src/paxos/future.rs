@@ -23,7 +23,7 @@ use std::collections::BTreeMap;
 const MAX_LISTED_QUORUMS: usize = 3;
 
 /// A position that can occur, with what is known about it.
-pub struct Future<'a> {
+pub(super) struct Future<'a> {
     pub cluster: &'a Cluster<'a>,
     pub chosen: Chosen,
     pub history: &'a History,
@@ -43,7 +43,7 @@ struct QuorumGroup {
 
 impl Future<'_> {
     /// Returns the main findings, and a detailed list with the outcome for each majority.
-    pub fn findings(&self) -> Result<(Vec<Finding>, Vec<Detail>), GaveUp> {
+    pub(crate) fn findings(&self) -> Result<(Vec<Finding>, Vec<Detail>), GaveUp> {
         let groups = self.groups()?;
         let mut findings = self.explain_new_ballot(&groups);
         match self.chosen.value() {

@@ -8,7 +8,7 @@ use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// A proposal with its acceptors.
 #[derive(Clone, Copy, Debug)]
-pub struct Vote {
+pub(super) struct Vote {
     pub ballot: Rank,
     pub value: Value,
     /// The acceptors that accept it before the position is reached.
@@ -25,13 +25,13 @@ impl Vote {
 
 /// All proposals that at least one acceptor accepts, in ballot order.
 #[derive(Clone, Debug)]
-pub struct History {
+pub(super) struct History {
     pub votes: Vec<Vote>,
 }
 
 impl History {
     /// Returns the highest proposal that the promises of `quorum` report to `ballot`.
-    pub fn report(&self, quorum: NodeSet, ballot: Rank) -> Option<(Rank, Value)> {
+    pub(super) fn report(&self, quorum: NodeSet, ballot: Rank) -> Option<(Rank, Value)> {
         let is_reported = |vote: &&Vote| vote.ballot < ballot && !vote.all_acceptors().is_disjoint(quorum);
         self.votes.iter().rfind(is_reported).map(|vote| (vote.ballot, vote.value))
     }
@@ -47,7 +47,7 @@ impl History {
     /// proposer, then the vote's acceptors, then the known promisers, and avoids acceptors with unknown state.
     ///
     /// Returns `None` if the ballot needs a later promise. That happens only if its sole acceptor is the late one.
-    pub fn quorum(&self, cluster: &Cluster<'_>, vote: &Vote) -> Option<NodeSet> {
+    pub(crate) fn quorum(&self, cluster: &Cluster<'_>, vote: &Vote) -> Option<NodeSet> {
         // An acceptor that had promised this ballot could no longer accept a lower ballot late.
         let lower_votes = self.votes.iter().filter(|lower| lower.ballot < vote.ballot);
         let late_acceptors: NodeSet = lower_votes.filter_map(|lower| lower.late).collect();
@@ -62,20 +62,20 @@ impl History {
     }
 
     /// Returns a majority that promises the ballot of `vote`, before the position if there is one.
-    pub fn eventual_quorum(&self, cluster: &Cluster<'_>, vote: &Vote) -> Option<NodeSet> {
+    pub(crate) fn eventual_quorum(&self, cluster: &Cluster<'_>, vote: &Vote) -> Option<NodeSet> {
         let later = || self.quorums(cluster, cluster.may_ever_promise(vote.ballot), vote.ballot, vote.value).pop();
         self.quorum(cluster, vote).or_else(later)
     }
 
     /// Returns a majority among `members` that lets a new ballot propose `value`, with as few crashed acceptors as
     /// possible.
-    pub fn next_quorum(&self, cluster: &Cluster<'_>, members: NodeSet, value: Value) -> Option<NodeSet> {
+    pub(crate) fn next_quorum(&self, cluster: &Cluster<'_>, members: NodeSet, value: Value) -> Option<NodeSet> {
         let quorums = self.quorums(cluster, members, Rank::MAX, value);
         quorums.into_iter().min_by_key(|quorum| quorum.difference(cluster.up()).len())
     }
 
     /// Returns each vote that is accepted after the position is reached, with its late acceptor.
-    pub fn late(&self) -> impl Iterator<Item = (&Vote, NodeId)> {
+    pub(crate) fn late(&self) -> impl Iterator<Item = (&Vote, NodeId)> {
         self.votes.iter().filter_map(|vote| Some((vote, vote.late?)))
     }
 }

@@ -34,7 +34,7 @@ use refutation::Refutation;
 use search::{Budget, GaveUp, Goal, search};
 
 /// Decides whether the acceptor states can occur, and explains the result.
-pub fn answer(acceptors: &Acceptors, effort: Effort) -> Answer {
+pub(crate) fn answer(acceptors: &Acceptors, effort: Effort) -> Answer {
     let cluster = Cluster::of(acceptors);
     let budget = Budget::new(effort);
     let answer = match refutation::by_rule(&cluster) {

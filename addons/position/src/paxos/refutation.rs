@@ -15,7 +15,7 @@ use consensus_simulation::english::{and, form, number};
 use std::collections::BTreeSet;
 
 /// A proof that a position cannot occur.
-pub struct Refutation {
+pub(crate) struct Refutation {
     /// The text that follows "This state cannot occur:".
     pub claim: String,
     pub steps: Vec<Finding>,
@@ -24,7 +24,7 @@ pub struct Refutation {
 }
 
 /// Tries the rules that need no search, simplest first, and returns the first refutation.
-pub fn by_rule(cluster: &Cluster<'_>) -> Option<Refutation> {
+pub(crate) fn by_rule(cluster: &Cluster<'_>) -> Option<Refutation> {
     if let Some([first, second]) = cluster.proposals_sharing_ballot() {
         return Some(two_values(cluster, first, second));
     }
@@ -54,7 +54,7 @@ fn conflicting_pairs(proposals: &[(Rank, Value)]) -> Vec<[(Rank, Value); 2]> {
 }
 
 /// Returns the argument for a position that only the search refutes.
-pub fn by_search(cluster: &Cluster<'_>) -> Refutation {
+pub(crate) fn by_search(cluster: &Cluster<'_>) -> Refutation {
     let mut steps: Vec<Finding> =
         cluster.proposals().into_iter().filter_map(|upper| explain_required_report(cluster, upper)).collect();
     steps.push(Finding::new(
@@ -65,7 +65,7 @@ pub fn by_search(cluster: &Cluster<'_>) -> Refutation {
 }
 
 /// Explains which unseen report a proposal requires, if the known reports would have forced a different value.
-pub fn explain_required_report(cluster: &Cluster<'_>, (ballot, value): (Rank, Value)) -> Option<Finding> {
+pub(crate) fn explain_required_report(cluster: &Cluster<'_>, (ballot, value): (Rank, Value)) -> Option<Finding> {
     let promisers = cluster.may_have_promised(ballot);
     let mut reporters = NodeSet::default();
     for (rank, other) in cluster.proposals().into_iter().rev().filter(|(rank, _)| *rank < ballot) {
@@ -307,7 +307,7 @@ fn explain_non_promisers(cluster: &Cluster<'_>, non_promisers: NodeSet, ballots:
 }
 
 /// Returns a clause such as "S1 and S2 have accepted red in ballot 3".
-pub fn describe_acceptance(cluster: &Cluster<'_>, proposal: (Rank, Value)) -> String {
+pub(crate) fn describe_acceptance(cluster: &Cluster<'_>, proposal: (Rank, Value)) -> String {
     let (proposal_rank, proposal_value) = proposal;
     let rows = cluster.select(|row| row.proposals().contains(&proposal));
     let have = form(rows.len(), "has", "have");

@@ -33,7 +33,7 @@ struct Attempt {
 }
 
 /// Returns a run that ends in the position, or `None` if the engine cannot play the history.
-pub fn reach(cluster: &Cluster<'_>, history: &History, title: &str) -> Option<Run> {
+pub(crate) fn reach(cluster: &Cluster<'_>, history: &History, title: &str) -> Option<Run> {
     let attempts = attempts(cluster, history, None)?;
     let mut script = Script::reach(cluster, history, &attempts, &attempts).ok()?;
     script.player.quiesce().ok()?;
@@ -42,7 +42,7 @@ pub fn reach(cluster: &Cluster<'_>, history: &History, title: &str) -> Option<Ru
 
 /// Returns a run that opens in the position. The late acceptances of the history follow, and then, if `next` is given,
 /// a new ballot that chooses its value with the promises of its quorum.
-pub fn continue_from_position(
+pub(crate) fn continue_from_position(
     cluster: &Cluster<'_>,
     history: &History,
     next: Option<(NodeSet, Value)>,

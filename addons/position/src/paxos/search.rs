@@ -25,7 +25,7 @@ use std::collections::BinaryHeap;
 
 /// What a history must do, besides leading to the position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goal {
+pub(super) enum Goal {
     /// Nothing else is required.
     Reach,
     /// No majority accepts a proposal.
@@ -39,15 +39,15 @@ pub enum Goal {
 
 /// The search has used up its steps.
 #[derive(Clone, Copy, Debug)]
-pub struct GaveUp;
+pub(super) struct GaveUp;
 
 /// The steps that are left for all searches of one answer.
-pub struct Budget {
+pub(super) struct Budget {
     steps_left: Cell<usize>,
 }
 
 impl Budget {
-    pub fn new(effort: Effort) -> Budget {
+    pub(super) fn new(effort: Effort) -> Budget {
         let steps = match effort {
             Effort::Quick => 1_000_000,
             Effort::Full => 100_000_000,
@@ -55,7 +55,7 @@ impl Budget {
         Budget { steps_left: Cell::new(steps) }
     }
 
-    pub fn is_spent(&self) -> bool {
+    pub(crate) fn is_spent(&self) -> bool {
         self.steps_left.get() == 0
     }
 
@@ -186,7 +186,7 @@ impl Queued {
 }
 
 /// Returns the simplest history that leads to the position and reaches the goal, or `None` if there is none.
-pub fn search(cluster: &Cluster<'_>, goal: Goal, budget: &Budget) -> Result<Option<History>, GaveUp> {
+pub(super) fn search(cluster: &Cluster<'_>, goal: Goal, budget: &Budget) -> Result<Option<History>, GaveUp> {
     if cluster.proposals_sharing_ballot().is_some() {
         return Ok(None);
     }

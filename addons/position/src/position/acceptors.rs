@@ -4,16 +4,16 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// The highest round of a ballot.
-pub const MAX_ROUND: u32 = 9999;
+pub(crate) const MAX_ROUND: u32 = 9999;
 
 /// The highest number of a proposer in a ballot.
-pub const MAX_PROPOSER: u8 = 99;
+pub(crate) const MAX_PROPOSER: u8 = 99;
 
 /// The maximum number of messages in an acceptor's history.
-pub const MAX_HISTORY: usize = 16;
+pub(crate) const MAX_HISTORY: usize = 16;
 
 /// The maximum number of different values across all acceptors.
-pub const MAX_VALUES: usize = 12;
+pub(crate) const MAX_VALUES: usize = 12;
 
 /// All acceptors of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,13 +55,13 @@ impl Acceptors {
     }
 
     /// Returns whether any acceptor is known to have promised a ballot.
-    pub fn has_promise(&self) -> bool {
+    pub(crate) fn has_promise(&self) -> bool {
         self.states().any(|state| matches!(state.promised, Promised::Ballot(_)))
     }
 
     /// Returns whether an empty row means "promised nothing". If the other rows show proposals but no promises, it
     /// means that the promise is unknown.
-    pub fn empty_row_has_no_promise(&self) -> bool {
+    pub(crate) fn empty_row_has_no_promise(&self) -> bool {
         self.has_promise() || self.states().all(|state| state.accepted.is_none())
     }
 }
@@ -101,7 +101,7 @@ impl AcceptorState {
 }
 
 impl Request {
-    pub fn ballot(&self) -> Ballot {
+    pub(crate) fn ballot(&self) -> Ballot {
         match self {
             Request::Prepare(ballot) | Request::Accept(Proposal { ballot, .. }) => *ballot,
         }

@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of events of one process.
-pub const MAX_EVENTS: usize = 32;
+pub(crate) const MAX_EVENTS: usize = 32;
 
 /// The maximum number of different messages.
-pub const MAX_MESSAGES: usize = 12;
+pub(crate) const MAX_MESSAGES: usize = 12;
 
 /// The events of all processes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,7 +34,7 @@ impl Process {
     }
 
     /// Returns whether each of its receives counts as a delivery, because the row shows no deliveries.
-    pub fn delivers_on_receipt(&self) -> bool {
+    pub(crate) fn delivers_on_receipt(&self) -> bool {
         let receives = self.events.iter().any(|event| matches!(event, Event::Receive(_)));
         let delivers = self.events.iter().any(|event| matches!(event, Event::Deliver(_)));
         receives && !delivers && !self.delivers_nothing

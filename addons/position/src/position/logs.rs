@@ -9,7 +9,7 @@ pub type Term = u8;
 pub const MAX_TERM: Term = 99;
 
 /// The maximum number of different terms among the entries.
-pub const MAX_TERMS: usize = 10;
+pub(crate) const MAX_TERMS: usize = 10;
 
 /// The maximum length of a log.
 pub const MAX_ENTRIES: usize = 16;

@@ -5,12 +5,12 @@ mod acceptors;
 mod diagram;
 mod logs;
 
-pub use acceptors::{
-    Acceptor, AcceptorState, Acceptors, Ballot, MAX_HISTORY, MAX_PROPOSER, MAX_ROUND, MAX_VALUES, Promised, Proposal,
-    Request,
-};
-pub use diagram::{Diagram, Event, MAX_EVENTS, MAX_MESSAGES, Process};
-pub use logs::{Entry, Leader, Logs, MAX_ENTRIES, MAX_TERM, MAX_TERMS, Server, Term};
+pub use acceptors::{Acceptor, AcceptorState, Acceptors, Ballot, Promised, Proposal, Request};
+pub(crate) use acceptors::{MAX_HISTORY, MAX_PROPOSER, MAX_ROUND, MAX_VALUES};
+pub use diagram::{Diagram, Event, Process};
+pub(crate) use diagram::{MAX_EVENTS, MAX_MESSAGES};
+pub(crate) use logs::MAX_TERMS;
+pub use logs::{Entry, Leader, Logs, MAX_ENTRIES, MAX_TERM, Server, Term};
 
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +21,7 @@ pub const MAX_NODES: usize = 7;
 pub const MAX_WORD: usize = 20;
 
 /// The maximum number of characters in the text of a position.
-pub const MAX_TEXT: usize = 10_000;
+pub(crate) const MAX_TEXT: usize = 10_000;
 
 /// The protocol of a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

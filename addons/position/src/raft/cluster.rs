@@ -6,11 +6,11 @@ use crate::position::{Entry, Logs, Term};
 use consensus_simulation::sorting::CompactSort;
 
 /// The value in `max_terms` for a node whose current term is unrestricted.
-pub const ANY_TERM: Term = Term::MAX;
+pub(crate) const ANY_TERM: Term = Term::MAX;
 
 /// The final state that a history must reach.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cluster {
+pub(super) struct Cluster {
     /// The log of each node, if it is known.
     pub logs: Vec<Option<Log>>,
     /// The highest term that each node may have seen. A given current term is only an upper bound for the history,
@@ -22,7 +22,7 @@ pub struct Cluster {
 
 impl Cluster {
     /// Converts the input, skipping any holes in its logs.
-    pub fn of(input: &Logs) -> Cluster {
+    pub(super) fn of(input: &Logs) -> Cluster {
         let terms = |log: &Vec<Option<Entry>>| log.iter().flatten().map(|entry| entry.term).collect();
         let logs: Vec<Option<Log>> = input.nodes.iter().map(|node| node.log.as_ref().map(terms)).collect();
         let last_entry_term = logs.iter().flatten().flatten().copied().max().unwrap_or(0);
@@ -48,38 +48,38 @@ impl Cluster {
     }
 
     /// Returns the number of nodes.
-    pub fn size(&self) -> usize {
+    pub(super) fn size(&self) -> usize {
         self.logs.len()
     }
 
     /// Returns the number of votes that a leader needs.
-    pub fn majority(&self) -> usize {
+    pub(crate) fn majority(&self) -> usize {
         self.size() / 2 + 1
     }
 
     /// Returns the known logs with their rows.
-    pub fn known(&self) -> impl Iterator<Item = (usize, &Log)> {
+    pub(super) fn known(&self) -> impl Iterator<Item = (usize, &Log)> {
         self.logs.iter().enumerate().filter_map(|(node, log)| Some((node, log.as_ref()?)))
     }
 
     /// Returns the highest term that any node may have seen.
-    pub fn latest(&self) -> Term {
+    pub(crate) fn latest(&self) -> Term {
         self.max_terms.iter().copied().max().unwrap_or(0)
     }
 
     /// Returns the highest term that the position shows.
-    pub fn latest_shown(&self) -> Term {
+    pub(crate) fn latest_shown(&self) -> Term {
         let written = self.known().flat_map(|(_, log)| log);
         written.chain(&self.max_terms).copied().filter(|&term| term != ANY_TERM).max().unwrap_or(0)
     }
 
     /// Returns a copy in which no node has seen a term above `latest`.
-    pub fn with_max_term(&self, latest: Term) -> Cluster {
+    pub(crate) fn with_max_term(&self, latest: Term) -> Cluster {
         Cluster { max_terms: self.max_terms.iter().map(|&max_term| max_term.min(latest)).collect(), ..self.clone() }
     }
 
     /// Returns the same logs in a cluster of `size` nodes.
-    pub fn enlarged(&self, size: usize) -> Cluster {
+    pub(crate) fn enlarged(&self, size: usize) -> Cluster {
         let mut larger = self.clone();
         larger.logs.resize(size, None);
         larger.max_terms.resize(size, self.latest());
@@ -87,14 +87,14 @@ impl Cluster {
     }
 
     /// Returns the longest known prefix that ends in an entry of `term`. That term's leader must have had this log.
-    pub fn longest_prefix_ending_in(&self, term: Term) -> Option<&[Term]> {
+    pub(crate) fn longest_prefix_ending_in(&self, term: Term) -> Option<&[Term]> {
         let prefixes =
             self.known().filter_map(|(_, log)| Some(&log[..=log.iter().rposition(|&entry_term| entry_term == term)?]));
         prefixes.max_by_key(|log| log.len())
     }
 
     /// Returns the log with which a term's leader was elected, if the position shows it.
-    pub fn elected_with(&self, term: Term) -> Option<&[Term]> {
+    pub(crate) fn elected_with(&self, term: Term) -> Option<&[Term]> {
         if let Some(log) = self.longest_prefix_ending_in(term) {
             return Some(entries_before(log, term));
         }
@@ -104,7 +104,7 @@ impl Cluster {
 
     /// Returns the divergent branches of the log: the known logs truncated before `term`, without those that are a
     /// prefix of another. Each was on a different node when the term began, because a lost entry never comes back.
-    pub fn branches_before(&self, term: Term) -> Vec<&[Term]> {
+    pub(crate) fn branches_before(&self, term: Term) -> Vec<&[Term]> {
         let mut logs: Vec<&[Term]> = self.known().map(|(_, log)| entries_before(log, term)).collect();
         // In descending order, each prefix comes directly after a log that extends it.
         logs.compact_sort();
@@ -125,6 +125,6 @@ fn min_leader_term(logs: &[Option<Log>], leader: usize, last_entry_term: Term) -
 }
 
 /// Returns the entries of a log that are older than `term`.
-pub fn entries_before(log: &[Term], term: Term) -> &[Term] {
+pub(crate) fn entries_before(log: &[Term], term: Term) -> &[Term] {
     &log[..log.partition_point(|&entry_term| entry_term < term)]
 }

@@ -15,7 +15,7 @@ use consensus_simulation::sorting::CompactSort;
 
 /// A possible continuation: some further terms, and the logs that result.
 #[derive(Clone, Debug)]
-pub struct Future {
+pub(super) struct Future {
     pub logs: Vec<Log>,
     pub terms: Vec<Leadership>,
     /// The highest term of any node.
@@ -27,19 +27,19 @@ pub struct Future {
 }
 
 impl Future {
-    pub fn new(logs: Vec<Log>, latest: Term, down: Vec<bool>) -> Future {
+    pub(super) fn new(logs: Vec<Log>, latest: Term, down: Vec<bool>) -> Future {
         Future { majority: logs.len() / 2 + 1, logs, terms: Vec::new(), latest, down }
     }
 
     /// Returns a copy without the crashed nodes. An election still needs a majority of the whole cluster.
-    pub fn without_restarts(&self) -> Future {
+    pub(crate) fn without_restarts(&self) -> Future {
         let running = self.logs.iter().zip(&self.down).filter(|(_, down)| !**down);
         let logs: Vec<Log> = running.map(|(log, _)| log.clone()).collect();
         Future { down: vec![false; logs.len()], logs, terms: Vec::new(), ..*self }
     }
 
     /// Returns the nodes that would vote for a candidate, including itself.
-    pub fn supporters(&self, candidate: usize) -> impl Iterator<Item = usize> {
+    fn supporters(&self, candidate: usize) -> impl Iterator<Item = usize> {
         (0..self.logs.len())
             .filter(move |&node| last_term_and_index(&self.logs[node]) <= last_term_and_index(&self.logs[candidate]))
     }
@@ -49,13 +49,13 @@ impl Future {
     }
 
     /// Returns whether the election of a candidate needs a node that is down.
-    pub fn needs_restart(&self, candidate: usize) -> bool {
+    pub(crate) fn needs_restart(&self, candidate: usize) -> bool {
         self.down[candidate] || self.supporters(candidate).filter(|&node| !self.down[node]).count() < self.majority
     }
 
     /// Elects `leader` in a new term; it must have enough supporters. Crashed nodes vote only if they are needed. The
     /// leader appends `appended` entries, and each `(follower, length)` in `copies` receives that prefix of its log.
-    pub fn elect(&mut self, leader: usize, appended: usize, copies: Vec<(usize, usize)>) {
+    pub(crate) fn elect(&mut self, leader: usize, appended: usize, copies: Vec<(usize, usize)>) {
         let (mut voters, down): (Vec<usize>, Vec<usize>) =
             self.supporters(leader).filter(|&node| node != leader).partition(|&node| !self.down[node]);
         voters.extend(down.iter().take((self.majority - 1).saturating_sub(voters.len())));
@@ -65,7 +65,7 @@ impl Future {
     }
 
     /// Applies a term, and restarts the nodes that take part in it.
-    pub fn add(&mut self, term: Leadership) {
+    pub(crate) fn add(&mut self, term: Leadership) {
         let followers = term.copies.iter().map(|(follower, _)| follower);
         for &node in term.voters.iter().chain(followers).chain([&term.leader]) {
             self.down[node] = false;
@@ -75,7 +75,7 @@ impl Future {
     }
 
     /// Returns a future after which `candidate` can be elected with the log that it has now, if there is one.
-    pub fn before_election_of(&self, candidate: usize) -> Option<Future> {
+    pub(crate) fn before_election_of(&self, candidate: usize) -> Option<Future> {
         if self.missing_votes(candidate) == 0 {
             return Some(self.clone());
         }

@@ -25,7 +25,7 @@ pub fn last_term_and_index(log: &[Term]) -> (Term, usize) {
 }
 
 /// Returns the term of the last entry, or 0 if the log is empty.
-pub fn last_term(log: &[Term]) -> Term {
+pub(crate) fn last_term(log: &[Term]) -> Term {
     log.last().copied().unwrap_or(0)
 }
 

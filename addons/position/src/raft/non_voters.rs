@@ -7,7 +7,7 @@ use crate::position::Term;
 
 /// A node that cannot have voted for a term's leader, with the reason. Within one election, each is a different node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NonVoter<'a> {
+pub(super) enum NonVoter<'a> {
     /// This node has never seen the term.
     Behind(usize),
     /// This node already had its final log, which is more up to date than the candidate's.
@@ -19,7 +19,7 @@ pub enum NonVoter<'a> {
 }
 
 /// The election of a term whose leader's log is known.
-pub struct Election<'a> {
+pub(super) struct Election<'a> {
     pub term: Term,
     /// The leader's log.
     pub log: &'a [Term],
@@ -28,7 +28,7 @@ pub struct Election<'a> {
 
 impl<'a> Election<'a> {
     /// Returns the earliest election that cannot have been won, preferring the simplest reasons.
-    pub fn lost(cluster: &'a Cluster) -> Option<Election<'a>> {
+    pub(super) fn lost(cluster: &'a Cluster) -> Option<Election<'a>> {
         let max_non_voters = cluster.size() - cluster.majority();
         for with_later_leaders in [false, true] {
             for term in 1..=cluster.latest_shown() {
@@ -101,6 +101,6 @@ impl<'a> Election<'a> {
 }
 
 /// Returns whether the leader of a term is known to lack the last entry of an older log.
-pub fn leader_lacks(cluster: &Cluster, term: Term, log: &[Term]) -> bool {
+pub(crate) fn leader_lacks(cluster: &Cluster, term: Term, log: &[Term]) -> bool {
     cluster.elected_with(term).is_some_and(|leader_log| !leader_log.starts_with(log))
 }

@@ -7,7 +7,7 @@ use crate::position::Term;
 use consensus_simulation::sorting::CompactSort;
 
 /// A node that can become leader with its current log.
-pub struct Candidate {
+pub(super) struct Candidate {
     pub node: usize,
     /// The terms that must happen before its election.
     pub before: Future,
@@ -20,14 +20,14 @@ impl Candidate {
 }
 
 /// All possible future leaders.
-pub struct Leaders {
+pub(super) struct Leaders {
     /// Sorted by the number of terms that they need. In a tie, those that need no restart come first.
     pub candidates: Vec<Candidate>,
 }
 
 impl Leaders {
     /// Returns the leaders of any future that begins with one of `starts`.
-    pub fn after(starts: &[Future]) -> Leaders {
+    pub(super) fn after(starts: &[Future]) -> Leaders {
         let mut candidates = Vec::new();
         for start in starts {
             for node in 0..start.logs.len() {
@@ -41,19 +41,19 @@ impl Leaders {
     }
 
     /// Returns the log prefix that all possible leaders share.
-    pub fn safe(&self) -> &[Term] {
+    pub(crate) fn safe(&self) -> &[Term] {
         let logs = self.candidates.iter().map(Candidate::log);
         logs.reduce(|safe, log| &safe[..common_prefix_len(safe, log)]).unwrap_or_default()
     }
 
     /// Returns the length of the longest prefix of `log` that some possible leader has.
-    pub fn max_prefix_len(&self, log: &[Term]) -> usize {
+    pub(crate) fn max_prefix_len(&self, log: &[Term]) -> usize {
         self.candidates.iter().map(|candidate| common_prefix_len(log, candidate.log())).max().unwrap_or(0)
     }
 
     /// Returns the list index of a leader that lacks the last entry of `log`, choosing the node `preferred` if it
     /// qualifies.
-    pub fn first_without(&self, log: &[Term], preferred: Option<usize>) -> Option<usize> {
+    pub(crate) fn first_without(&self, log: &[Term], preferred: Option<usize>) -> Option<usize> {
         let lacks_entry = |candidate: &Candidate| !candidate.log().starts_with(log);
         let preferred_index =
             self.candidates.iter().position(|candidate| Some(candidate.node) == preferred && lacks_entry(candidate));
@@ -63,7 +63,7 @@ impl Leaders {
 
 /// Returns entries that are safe whatever the unknown logs hold: a majority has the last one, and no log without it can
 /// be more up to date. Further entries may be safe too.
-pub fn safe_despite_unknown_logs(cluster: &Cluster) -> &[Term] {
+pub(crate) fn safe_despite_unknown_logs(cluster: &Cluster) -> &[Term] {
     let is_safe = |entries: &&[Term]| {
         let later_leader_has_it = |term: Term| cluster.elected_with(term).is_some_and(|log| log.starts_with(entries));
         cluster.known().filter(|(_, log)| log.starts_with(entries)).count() >= cluster.majority()

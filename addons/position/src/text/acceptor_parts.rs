@@ -16,7 +16,7 @@ const TOO_MANY_PARTS: &str =
 /// The tokens of one row, sorted by the keyword before them. Each is a number, a value, or a placeholder such as
 /// `none`.
 #[derive(Default)]
-pub struct Parts {
+pub(super) struct Parts {
     pub promised: Option<Token>,
     pub ballot: Option<Token>,
     pub value: Option<Token>,
@@ -29,7 +29,7 @@ pub struct Parts {
 
 impl Parts {
     /// Assigns each ballot and value in a row to the keyword that introduces it.
-    pub fn read(row: &Row, context: &mut Context) -> Result<Parts> {
+    pub(super) fn read(row: &Row, context: &mut Context) -> Result<Parts> {
         let mut scanner =
             Scanner { row, parts: Parts::default(), pending: None, after_accepted: false, bracket_depth: 0 };
         let mut rest = &row.body[..];
@@ -47,18 +47,18 @@ impl Parts {
 
     /// Returns whether the row is empty or has only placeholders, as in `none` or `(0, ⊥)`. Such a row may mean
     /// "accepted nothing" without saying anything about the promise.
-    pub fn is_blank(&self) -> bool {
+    pub(crate) fn is_blank(&self) -> bool {
         let has_key = self.promised.is_some() || self.ballot.is_some() || self.value.is_some();
         !has_key && self.accepted.is_empty() && self.positional.len() <= 2 && self.positional.iter().all(is_no_ballot)
     }
 
     /// Returns whether the meaning of some number depends on its order in the row.
-    pub fn has_unlabelled_number(&self) -> bool {
+    pub(crate) fn has_unlabelled_number(&self) -> bool {
         self.positional.iter().any(Token::is_number) || count_numbers(&self.accepted) > 1
     }
 
     /// Returns whether the row leaves the whole state unknown, as `?` and `down` do, but `promised ?` does not.
-    pub fn is_unknown(&self) -> bool {
+    pub(crate) fn is_unknown(&self) -> bool {
         let fields = self.promised.iter().chain(&self.ballot).chain(&self.value);
         let tokens: Vec<&Token> = fields.chain(&self.accepted).chain(&self.positional).collect();
         if tokens.is_empty() {
@@ -69,7 +69,7 @@ impl Parts {
     }
 
     /// Moves the parts that have no keyword of their own into `promised`, `ballot` and `value`.
-    pub fn assign_unlabelled(&mut self) -> Result<()> {
+    pub(crate) fn assign_unlabelled(&mut self) -> Result<()> {
         if self.promised.is_none() && self.first_positional_is_promise()? {
             self.promised = Some(self.positional.remove(0));
         }
@@ -281,7 +281,7 @@ fn set_once(field: &mut Option<Token>, part: Token) -> Result<()> {
 }
 
 /// Returns whether a token means "no ballot": a placeholder, `0` or `0.0`.
-pub fn is_no_ballot(token: &Token) -> bool {
+pub(crate) fn is_no_ballot(token: &Token) -> bool {
     token.is_placeholder() || (token.is_number() && token.text.trim_matches(['0', '.']).is_empty())
 }
 

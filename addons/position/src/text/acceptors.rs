@@ -25,7 +25,7 @@ use crate::position::{
 use std::cmp::Reverse;
 
 /// Parses all rows, and records its assumptions in `context`.
-pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Acceptors> {
+pub(super) fn read(cluster: &Cluster, context: &mut Context) -> Result<Acceptors> {
     check_roles(cluster, context);
     if let Some(header) = &cluster.indexes
         && !cluster.bodies().any(messages::starts_history)

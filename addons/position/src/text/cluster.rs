@@ -17,7 +17,7 @@ use crate::position::{Kind, MAX_NODES};
 use consensus_simulation::english;
 
 /// The named rows of a text, whose states are not parsed yet.
-pub struct Cluster {
+pub(super) struct Cluster {
     /// The protocol that the text's title names, if any.
     pub kind: Option<Kind>,
     pub rows: Vec<Row>,
@@ -27,7 +27,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    pub fn of(layout: Layout) -> Result<Cluster> {
+    pub(super) fn of(layout: Layout) -> Result<Cluster> {
         let (mut rows, statements) = separate_items(layout.items)?;
         name_all(&mut rows)?;
         pad_to_stated_size(&mut rows, &statements)?;
@@ -64,12 +64,12 @@ impl Cluster {
         Ok(())
     }
 
-    pub fn bodies(&self) -> impl Iterator<Item = &[Token]> {
+    pub(crate) fn bodies(&self) -> impl Iterator<Item = &[Token]> {
         self.rows.iter().map(|row| row.body.as_slice())
     }
 
     /// Returns the row with a name.
-    pub fn find(&self, name: &Name) -> Result<usize> {
+    pub(super) fn find(&self, name: &Name) -> Result<usize> {
         let all = self.rows.iter().map(|row| row.name.as_str());
         match names::find(all.clone(), &name.text) {
             Some(row) => Ok(row),
@@ -81,7 +81,7 @@ impl Cluster {
 
     /// Returns, for each row, the location of the note that marks it as crashed. Fails on notes that apply only to
     /// Raft.
-    pub fn crashed(&self) -> Result<Vec<Option<Location>>> {
+    pub(crate) fn crashed(&self) -> Result<Vec<Option<Location>>> {
         let mut crashed = vec![None; self.rows.len()];
         let row_notes = self.rows.iter().enumerate().map(|(index, row)| (Some(index), &row.notes));
         for (row, notes) in row_notes.chain(self.statements.iter().map(|(row, notes)| (*row, notes))) {
@@ -96,7 +96,7 @@ impl Cluster {
     }
 }
 
-pub const UNNAMED_CRASH: &str = "Name the node that has crashed, as in “down n2”.";
+pub(crate) const UNNAMED_CRASH: &str = "Name the node that has crashed, as in “down n2”.";
 
 const NAME_THE_NODES: &str = "Name these nodes, as in “S2, S3” or “S1-S3”.";
 

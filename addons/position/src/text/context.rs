@@ -15,7 +15,7 @@ pub struct Reading {
 
 /// The state of one pass over a text. An ambiguity is identified by its message, and is resolved alike in all rows.
 #[derive(Clone, Default)]
-pub struct Context {
+pub(super) struct Context {
     /// The ambiguities for which this pass takes the second option.
     alternatives: BTreeSet<&'static str>,
     /// The ambiguities that this pass has met.
@@ -27,7 +27,7 @@ pub struct Context {
 
 impl Context {
     /// Records an assumption, which is shown next to the answer.
-    pub fn assume(&mut self, assumption: impl Into<String>) {
+    pub(crate) fn assume(&mut self, assumption: impl Into<String>) {
         let assumption = assumption.into();
         if !self.assumptions.contains(&assumption) {
             self.assumptions.push(assumption);
@@ -35,13 +35,13 @@ impl Context {
     }
 
     /// Records an assumption that the user must confirm before there is an answer.
-    pub fn confirm(&mut self, location: Location, message: impl Into<String>, assumption: impl Into<String>) {
+    pub(crate) fn confirm(&mut self, location: Location, message: impl Into<String>, assumption: impl Into<String>) {
         self.doubt.get_or_insert_with(|| location.mistake(message));
         self.assume(assumption);
     }
 
     /// Returns whether this pass takes the first of two options. Another pass takes the other one.
-    pub fn choose(&mut self, location: Location, message: &'static str, [first, second]: [&str; 2]) -> bool {
+    pub(crate) fn choose(&mut self, location: Location, message: &'static str, [first, second]: [&str; 2]) -> bool {
         let takes_first = !self.alternatives.contains(message);
         self.ambiguities.push(message);
         self.confirm(location, message, if takes_first { first } else { second });
@@ -51,7 +51,7 @@ impl Context {
 
 /// Calls `read` for each combination of options until a reading needs no confirmation. Otherwise fails with an error
 /// that lists the possible readings.
-pub fn only_reading(text: &str, read: impl Fn(&mut Context) -> Result<Position>) -> Result<Reading> {
+pub(crate) fn only_reading(text: &str, read: impl Fn(&mut Context) -> Result<Position>) -> Result<Reading> {
     let mut passes = vec![BTreeSet::new()];
     let mut readings: Vec<Reading> = Vec::new();
     let mut first_doubt = None;

@@ -19,7 +19,7 @@ use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, TokenKind, check_case, 
 use super::words::{ALTERNATIVE, Meaning};
 use crate::position::{Diagram, Event, MAX_EVENTS, MAX_MESSAGES, Process};
 
-pub const AS_DELIVERIES: &str = "A row without a verb is read as the messages that the process delivers.";
+pub(crate) const AS_DELIVERIES: &str = "A row without a verb is read as the messages that the process delivers.";
 
 /// The verbs of the standard notation, and their short forms. They take no subject.
 const BASE_FORMS: &str = "send receive deliver crash broadcast bcast multicast mcast recv rcv snd dlv";
@@ -62,7 +62,7 @@ struct RowState<'a> {
 }
 
 /// Parses all rows, and records its assumptions in `context`.
-pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Diagram> {
+pub(super) fn read(cluster: &Cluster, context: &mut Context) -> Result<Diagram> {
     let mut nodes = Vec::new();
     let mut parser = Parser::default();
     for (row, down) in cluster.rows.iter().zip(cluster.crashed()?) {
@@ -139,10 +139,10 @@ fn push_event(events: &mut Vec<Event>, event: Event, location: Location) -> Resu
 }
 
 /// The constructor of an event from its message's name.
-pub type Verb = fn(String) -> Event;
+pub(super) type Verb = fn(String) -> Event;
 
 /// Returns the event that the first token names. A single letter needs brackets, as in `d(a)`.
-pub fn verb(tokens: &[Token]) -> Option<Verb> {
+pub(super) fn verb(tokens: &[Token]) -> Option<Verb> {
     let has_arguments = matches!(tokens, [_, open, ..] if open.is_symbol("(") && !open.after_space);
     let is_short = |letters| has_arguments && tokens[0].is_word(letters);
     // An informal verb needs a space after it, because `get(x)` is a command in a Raft log.

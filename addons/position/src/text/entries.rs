@@ -21,7 +21,7 @@ use super::words::{self, Meaning};
 use std::ops::Range;
 
 /// An entry whose numbers have not been interpreted or validated yet.
-pub struct RawEntry {
+pub(super) struct RawEntry {
     pub location: Location,
     pub term: String,
     pub command: Option<String>,
@@ -42,7 +42,7 @@ pub struct RawEntry {
 
 impl RawEntry {
     /// Creates an entry from a number token. `3.1` gives two numbers, but `3.0` is a spreadsheet's way to write 3.
-    pub fn of(number: &str, location: Location) -> RawEntry {
+    pub(super) fn of(number: &str, location: Location) -> RawEntry {
         let (term, second) = number.split_once('.').unwrap_or((number, "0"));
         let second = second.contains(|digit| digit != '0').then(|| second.to_owned());
         RawEntry {
@@ -60,11 +60,11 @@ impl RawEntry {
     }
 
     /// Creates an entry that is written as `term 3`.
-    pub fn with_term_keyword(number: &Token) -> RawEntry {
+    pub(crate) fn with_term_keyword(number: &Token) -> RawEntry {
         RawEntry { has_term_keyword: true, first_has_term_label: true, ..RawEntry::of(&number.text, number.location) }
     }
 
-    pub fn has_term_label(&self) -> bool {
+    pub(crate) fn has_term_label(&self) -> bool {
         self.first_has_term_label || self.second_has_term_label
     }
 
@@ -94,7 +94,7 @@ struct SplitEntry<'a> {
 
 /// The notation of the entries, inferred from all rows together.
 #[derive(Clone, Copy)]
-pub struct Style {
+pub(super) struct Style {
     /// Some log is written as `(1, 1, 2)`, so `(1, 3)` is a log too.
     has_tuples: bool,
     /// Some log is written as `[1,1] [1,2]` or `{1,1} {1,2}`, so a single pair is an entry too.
@@ -122,7 +122,7 @@ fn is_command(token: &Token) -> bool {
 }
 
 impl Style {
-    pub fn of(rows: &[Row]) -> Style {
+    pub(super) fn of(rows: &[Row]) -> Style {
         let count_commands =
             |row: &Row| row.body.windows(2).filter(|pair| pair[0].is_number() && is_command(&pair[1])).count();
         Style {
@@ -136,7 +136,7 @@ impl Style {
     }
 
     /// Returns the body of a row, without enclosing brackets that could be mistaken for those of an entry.
-    pub fn body(self, row: &Row) -> &[Token] {
+    pub(crate) fn body(self, row: &Row) -> &[Token] {
         if self.has_tuples
             && !self.has_bracketed_pairs
             && let Some(inner) = tuple(row)
@@ -147,7 +147,7 @@ impl Style {
     }
 
     /// Parses the entry at the start of `tokens`, and returns it with the tokens after it.
-    pub fn entry(self, tokens: &[Token]) -> Result<Option<(RawEntry, &[Token])>> {
+    pub(super) fn entry(self, tokens: &[Token]) -> Result<Option<(RawEntry, &[Token])>> {
         let Some(SplitEntry { mut entry, command, rest }) = self.split_entry(tokens)? else { return Ok(None) };
         // With a command, `term 3` cannot be the node's current term.
         entry.has_term_keyword &= command.is_empty();
@@ -280,7 +280,7 @@ fn term_after(tokens: &[Token]) -> Option<(RawEntry, &[Token])> {
 }
 
 /// Parses a term as `3`, `t3` or `term 3`.
-pub fn term(tokens: &[Token]) -> Option<(RawEntry, &[Token])> {
+pub(super) fn term(tokens: &[Token]) -> Option<(RawEntry, &[Token])> {
     let (first, rest) = tokens.split_first()?;
     if first.meaning == Meaning::Term {
         let (number, rest) = number_after(rest)?;

@@ -14,7 +14,7 @@ use super::words::{self, Meaning};
 use crate::position::Kind;
 
 /// Returns whether a line is only table formatting, such as `|---|---|`.
-pub fn is_table_border(line: &[Token]) -> bool {
+pub(crate) fn is_table_border(line: &[Token]) -> bool {
     let is_border = line[0].is_symbol("|+")
         || line.windows(2).any(|pair| pair[0].is_symbol("-=") && pair[1].is_symbol("-=") && !pair[1].after_space);
     // A spreadsheet can name its separator in the first line.
@@ -24,7 +24,7 @@ pub fn is_table_border(line: &[Token]) -> bool {
 
 /// Parses a line of log indexes, or returns `None` if it is not a header. `below` holds the following lines, and
 /// `is_above_rows` says that no node's row came before.
-pub fn indexes(
+pub(crate) fn indexes(
     line: &[Token],
     below: &[Vec<Token>],
     is_above_rows: bool,
@@ -147,13 +147,13 @@ fn has_title(line: &[Token]) -> bool {
 }
 
 /// The indexes above the columns of a table.
-pub struct Indexes {
+pub(super) struct Indexes {
     pub first: usize,
     pub numbers: Vec<Token>,
 }
 
 impl Indexes {
-    pub fn of(numbers: &[&Token]) -> Result<Indexes> {
+    pub(super) fn of(numbers: &[&Token]) -> Result<Indexes> {
         match numbers[0].text.trim_end_matches(".0").parse() {
             Ok(first @ 1..) => Ok(Indexes { first, numbers: numbers.iter().copied().cloned().collect() }),
             _ => numbers[0].location.fail(
@@ -165,7 +165,7 @@ impl Indexes {
 }
 
 /// Fails if a line lists node names, which means that the table has one column per node instead of one row.
-pub fn check_not_transposed(line: &[Token]) -> Result<()> {
+pub(crate) fn check_not_transposed(line: &[Token]) -> Result<()> {
     let names: Vec<&Token> =
         line.iter().filter(|token| !token.is_symbol(SEPARATORS) && token.meaning != Meaning::Index).collect();
     let is_in_series = |pair: &[&Token]| {
@@ -180,13 +180,13 @@ pub fn check_not_transposed(line: &[Token]) -> Result<()> {
 }
 
 /// The keywords in each column's title, excluding the column of node names.
-pub struct Columns {
+pub(super) struct Columns {
     titles: Vec<Vec<Token>>,
 }
 
 impl Columns {
     /// Parses a header such as `Server | currentTerm | Log` or `np na va`.
-    pub fn of(line: &[Token]) -> Option<Columns> {
+    pub(super) fn of(line: &[Token]) -> Option<Columns> {
         use Meaning::{Filler, Node};
         let line = without_corner_cell(line);
         let is_ignorable =
@@ -210,7 +210,7 @@ impl Columns {
     }
 
     /// Inserts each column's title before its cell, so that `5 | 3 | red` becomes `np 5 | na 3 | va red`.
-    pub fn apply(&self, body: &[Token]) -> Vec<Token> {
+    pub(super) fn apply(&self, body: &[Token]) -> Vec<Token> {
         if body.iter().all(|token| token.is_unknown() || token.is_symbol(SEPARATORS)) {
             return body.to_vec();
         }

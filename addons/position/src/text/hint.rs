@@ -31,7 +31,7 @@ const UNREAD_REMARK: &str = "The text after the arrow may change the answer, so 
 
 /// Adds complete examples for the protocol that the text resembles. A pasted text often has several errors, so fixing
 /// only the first would just reveal the next. `expected` is the protocol that the user has selected.
-pub fn add(mut mistake: Mistake, lines: &[Vec<Token>], expected: Option<Kind>) -> Mistake {
+pub(crate) fn add(mut mistake: Mistake, lines: &[Vec<Token>], expected: Option<Kind>) -> Mistake {
     let title = lines.iter().find_map(|line| words::kind_named(&line[0].key));
     let has_history = lines.iter().filter_map(|line| names::take(line)).any(|(_, body)| messages::starts_history(body));
     let by_keyword = unanimous_kind(lines);

@@ -39,7 +39,7 @@ impl PairFormat {
 }
 
 /// Resolves entries with two numbers, in the same way in all rows. `first_index` is the index of the first column.
-pub fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Context) -> Result<()> {
+pub(crate) fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Context) -> Result<()> {
     let Some(pair) = infer_pair_format(bodies, first_index, context)? else { return Ok(()) };
     for entry in bodies.iter_mut().flat_map(|body| body.cells.iter_mut().flatten()) {
         let Some(second) = entry.second.take() else { continue };
@@ -140,7 +140,7 @@ const INDEX_OR_TERM: &str = "This number could be the entry’s index or its ter
 
 /// Records how entries with a command are interpreted. Asks the user to confirm if their terms could be indexes, as in
 /// `1:x 2:y 3:z`.
-pub fn check_commands(bodies: &[Body], context: &mut Context) {
+pub(crate) fn check_commands(bodies: &[Body], context: &mut Context) {
     let Some((body, entry)) = sample(bodies, |entry| entry.command.is_some() && entry.second.is_none()) else { return };
     let written = quote(&body.tokens[entry.span.clone()]);
     let assumption = format!("{written} is read as an entry of term {} with a command.", entry.term);
@@ -190,7 +190,7 @@ fn sample<'a>(bodies: &'a [Body], predicate: fn(&RawEntry) -> bool) -> Option<(&
     bodies.iter().find_map(|body| Some((body, body.entries().filter(|entry| predicate(entry)).last()?)))
 }
 
-pub fn max_length(bodies: &[Body]) -> usize {
+pub(crate) fn max_length(bodies: &[Body]) -> usize {
     bodies.iter().map(|body| body.cells.len()).max().unwrap_or(0)
 }
 
@@ -217,7 +217,7 @@ fn neighbours(bodies: &[Body], field: Field) -> impl Iterator<Item = (usize, usi
 }
 
 /// Fills the indexes before a table's first column with the lowest term of that column.
-pub fn fill_earlier(bodies: &mut [Body], indexes: &Indexes, context: &mut Context) -> Result<()> {
+pub(crate) fn fill_earlier(bodies: &mut [Body], indexes: &Indexes, context: &mut Context) -> Result<()> {
     let missing = indexes.first - 1;
     let location = indexes.numbers[0].location;
     if missing == 0 {

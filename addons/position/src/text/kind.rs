@@ -16,7 +16,7 @@ const AS_LOGS: &str = "The rows are read as Raft logs.";
 const AS_ACCEPTORS: &str = "The rows are read as Paxos acceptors.";
 
 /// Parses the rows for the detected protocol. `expected` is the one that the user has selected.
-pub fn read(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) -> Result<Position> {
+pub(super) fn read(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) -> Result<Position> {
     let stated = cluster.kind.or_else(|| by_keywords(cluster));
     let kind = stated.unwrap_or_else(|| by_grammar(cluster, expected, context));
     let is_guessed_broadcast = cluster.kind.is_none() && kind == Kind::Broadcast && expected != Some(kind);
@@ -40,7 +40,7 @@ fn read_as(kind: Kind, cluster: &Cluster, context: &mut Context) -> Result<Posit
 }
 
 /// Returns the kind of the first keyword that is neither in a remark nor a command, as in `1:send`.
-pub fn by_keyword(tokens: &[Token]) -> Option<Kind> {
+pub(crate) fn by_keyword(tokens: &[Token]) -> Option<Kind> {
     let tokens = prose::before_final_parentheses(tokens);
     let detached =
         tokens.windows(2).filter(|pair| pair[1].after_space || !pair[0].is_symbol(":/")).map(|pair| &pair[1]);

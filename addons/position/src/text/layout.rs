@@ -19,7 +19,7 @@ use super::{outliers, prose, sentences};
 use crate::position::Kind;
 
 /// The rows and statements of a text, with the information from its other lines.
-pub struct Layout {
+pub(super) struct Layout {
     /// The protocol that the text's title names, if any.
     pub kind: Option<Kind>,
     /// Whether a heading or a question speaks of deliveries.
@@ -42,7 +42,7 @@ struct Sections<'a> {
     content: Vec<&'a [Token]>,
 }
 
-pub fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
+pub(super) fn read(lines: &[Vec<Token>], context: &mut Context) -> Result<Layout> {
     let lines: Vec<_> = lines.iter().filter(|line| !prose::skip_pointer_line(line, context)).collect();
     let lines =
         lines.into_iter().map(|line| sentences::without_introduction(prose::without_arrow_remark(line, context)));

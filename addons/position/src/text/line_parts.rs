@@ -16,7 +16,7 @@ use super::words::Meaning;
 
 /// Splits a line into the rows that it contains. `is_only_line` says that the text has no other rows and no index
 /// header.
-pub fn split_rows(line: &[Token], is_only_line: bool) -> Vec<Vec<Token>> {
+pub(crate) fn split_rows(line: &[Token], is_only_line: bool) -> Vec<Vec<Token>> {
     if begins_with_name(line) {
         return split_named_rows(skip_while(line, |token| token.is_symbol(SEPARATORS)));
     }
@@ -29,7 +29,7 @@ pub fn split_rows(line: &[Token], is_only_line: bool) -> Vec<Vec<Token>> {
     split_unnamed_rows(line, is_only_line)
 }
 
-pub fn begins_with_name(line: &[Token]) -> bool {
+pub(crate) fn begins_with_name(line: &[Token]) -> bool {
     head(skip_while(line, |token| token.is_symbol(SEPARATORS))).is_some()
 }
 
@@ -136,7 +136,7 @@ fn begins_statement(tokens: &[Token]) -> bool {
 }
 
 /// Gives each node its own copy of a row that several share, as in `S1, S2: 1 1` or `A and B accepted 3 red`.
-pub fn expand_shared_row(line: Vec<Token>) -> Vec<Vec<Token>> {
+pub(crate) fn expand_shared_row(line: Vec<Token>) -> Vec<Vec<Token>> {
     let mut labels = Vec::new();
     let mut rest = &line[..];
     while let Some((_, after)) = names::take(rest) {

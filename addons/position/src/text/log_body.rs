@@ -8,7 +8,7 @@ use super::tokens::Token;
 use crate::position::{MAX_TERM, Term};
 
 /// A parsed row.
-pub struct Body<'a> {
+pub(crate) struct Body<'a> {
     pub row: &'a Row,
     /// The tokens to which the spans of the entries refer.
     pub tokens: &'a [Token],
@@ -20,27 +20,27 @@ pub struct Body<'a> {
 }
 
 impl Body<'_> {
-    pub fn entries(&self) -> impl Iterator<Item = &RawEntry> {
+    pub(super) fn entries(&self) -> impl Iterator<Item = &RawEntry> {
         self.cells.iter().flatten()
     }
 
     /// Returns each pair of successive entries, skipping holes.
-    pub fn neighbours(&self) -> impl Iterator<Item = (&RawEntry, &RawEntry)> {
+    pub(crate) fn neighbours(&self) -> impl Iterator<Item = (&RawEntry, &RawEntry)> {
         self.entries().zip(self.entries().skip(1))
     }
 
     /// Returns the tokens between two entries.
-    pub fn between(&self, left: &RawEntry, right: &RawEntry) -> &[Token] {
+    pub(super) fn between(&self, left: &RawEntry, right: &RawEntry) -> &[Token] {
         &self.tokens[left.span.end..right.span.start]
     }
 
-    pub fn remove_final_holes(&mut self) {
+    pub(crate) fn remove_final_holes(&mut self) {
         while self.cells.pop_if(|last| last.is_none()).is_some() {}
     }
 }
 
 /// Parses a term between `min` and [`MAX_TERM`].
-pub fn parse_term(text: &str, min: Term, location: Location) -> Result<Term> {
+pub(crate) fn parse_term(text: &str, min: Term, location: Location) -> Result<Term> {
     match text.parse() {
         Ok(term) if (min..=MAX_TERM).contains(&term) => Ok(term),
         Ok(0) => {

@@ -31,7 +31,7 @@ use std::collections::BTreeSet;
 const TERM_OR_ENTRY: &str = "This could be the node’s term or an entry.";
 
 /// Parses all rows, and records its assumptions in `context`.
-pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Logs> {
+pub(super) fn read(cluster: &Cluster, context: &mut Context) -> Result<Logs> {
     // Split each row into cells. `style` is the notation that the entries of all rows share.
     let rows = without_remarks(cluster, context);
     let style = Style::of(&rows);
@@ -101,7 +101,7 @@ fn check_cells(body: &Body, header: Option<&Indexes>, context: &mut Context) {
 }
 
 /// Returns the rows without the remarks in parentheses at their ends.
-pub fn without_remarks(cluster: &Cluster, context: &mut Context) -> Vec<Row> {
+pub(crate) fn without_remarks(cluster: &Cluster, context: &mut Context) -> Vec<Row> {
     let mut rows = cluster.rows.clone();
     let has_commands = cluster.bodies().any(has_command_in_parentheses);
     for row in &mut rows {

@@ -18,7 +18,7 @@ use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, TokenKind, skip_while};
 use super::words::Meaning;
 
 /// A message whose ballot and value are not validated yet. Only an Accept has a value.
-pub struct RawMessage {
+pub(super) struct RawMessage {
     pub ballot: Token,
     pub value: Option<Token>,
     /// Whether the notation can only mean a message, as `p1` does. `promised 1` could also describe a state.
@@ -53,19 +53,19 @@ fn scan(body: &[Token]) -> (Vec<RawMessage>, &[Token]) {
 }
 
 /// Returns whether a row begins with messages that cannot describe a state.
-pub fn starts_history(body: &[Token]) -> bool {
+pub(crate) fn starts_history(body: &[Token]) -> bool {
     let (messages, _) = scan(body);
     messages.iter().any(|message| message.is_unambiguous)
 }
 
 /// Returns whether a history ends with a crash.
-pub fn ends_with_crash(body: &[Token]) -> bool {
+pub(crate) fn ends_with_crash(body: &[Token]) -> bool {
     let last = body.iter().rfind(|token| matches!(token.meaning, Meaning::Down | Meaning::Restart));
     last.is_some_and(|token| token.meaning == Meaning::Down)
 }
 
 /// Asks the user to confirm a history whose name, parentheses or columns may carry a meaning of their own.
-pub fn check_layout(row: &Row, messages: &[RawMessage], context: &mut Context) {
+pub(crate) fn check_layout(row: &Row, messages: &[RawMessage], context: &mut Context) {
     let assumption = "Each row is read as a name and all messages that reached that acceptor.";
     // In `p1 a1x`, the name `p1` could be the Prepare for the Accept after it.
     if let Some(first) = messages.first()
@@ -107,7 +107,7 @@ pub fn check_layout(row: &Row, messages: &[RawMessage], context: &mut Context) {
 }
 
 /// Fails at the first token that does not fit, if a row begins as a history.
-pub fn check(body: &[Token]) -> Result<()> {
+pub(super) fn check(body: &[Token]) -> Result<()> {
     let is_accept = |token: &Token| {
         token.is_word("a acc accept") || (split_compact(token).is_some() && token.text.starts_with(['a', 'A']))
     };
@@ -160,7 +160,7 @@ fn accept_after<'a>(prepare: &RawMessage, tokens: &'a [Token]) -> Option<(RawMes
 }
 
 /// Returns the messages of a row, or `None` unless the row is a history.
-pub fn read(body: &[Token]) -> Option<Vec<RawMessage>> {
+pub(super) fn read(body: &[Token]) -> Option<Vec<RawMessage>> {
     let (messages, []) = scan(body) else { return None };
     let accepts = messages.iter().filter(|message| message.value.is_some()).count();
     let prepares = messages.len() - accepts;

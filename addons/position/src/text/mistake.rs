@@ -34,26 +34,26 @@ fn list_readings(readings: &[Reading]) -> String {
     readings.iter().map(paragraph).collect()
 }
 
-pub type Result<T> = std::result::Result<T, Mistake>;
+pub(super) type Result<T> = std::result::Result<T, Mistake>;
 
 /// A location in a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Location {
+pub(super) struct Location {
     pub line: usize,
     pub column: usize,
 }
 
 impl Location {
-    pub const START: Location = Location { line: 1, column: 1 };
+    pub(super) const START: Location = Location { line: 1, column: 1 };
 
     /// Returns a mistake at this location.
-    pub fn mistake(self, message: impl Into<String>) -> Mistake {
+    pub(crate) fn mistake(self, message: impl Into<String>) -> Mistake {
         let Location { line, column } = self;
         Mistake { line, column, message: message.into(), hint: String::new(), examples: &[], readings: Vec::new() }
     }
 
     /// Fails with a mistake at this location.
-    pub fn fail<T>(self, message: impl Into<String>) -> Result<T> {
+    pub(crate) fn fail<T>(self, message: impl Into<String>) -> Result<T> {
         Err(self.mistake(message))
     }
 }

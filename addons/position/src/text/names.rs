@@ -8,20 +8,20 @@ use super::words::{self, Meaning};
 const MAX_RANGE_LEN: usize = 99;
 
 #[derive(Clone, Debug)]
-pub struct Name {
+pub(super) struct Name {
     pub text: String,
     pub location: Location,
 }
 
 impl Name {
-    pub fn of(tokens: &[Token]) -> Name {
+    pub(super) fn of(tokens: &[Token]) -> Name {
         Name { text: to_text(tokens), location: tokens[0].location }
     }
 }
 
 /// The pattern of a name. Names in one series, such as `S1` and `S2`, have the same family.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Family {
+pub(super) enum Family {
     /// `S1` or `Server 1`, with the text before the number.
     Numbered(String),
     /// `A`, `(a)` or `Node A`.
@@ -33,7 +33,7 @@ pub enum Family {
 }
 
 impl Family {
-    pub fn of(name: &str) -> Family {
+    pub(super) fn of(name: &str) -> Family {
         let (stem, end) = split_suffix(name);
         if name.split(' ').any(|word| words::contains_word("leader follower candidate", &key(word))) {
             Family::Role
@@ -48,7 +48,7 @@ impl Family {
 }
 
 /// Returns the family of the name with which a line begins.
-pub fn leading_family(line: &[Token]) -> Option<Family> {
+pub(crate) fn leading_family(line: &[Token]) -> Option<Family> {
     let line = skip_while(trim(line), |token| token.is_symbol("-*•") || token.is_word("the new current log of"));
     if line.first()?.meaning == Meaning::Leader {
         return Some(Family::Role);
@@ -57,7 +57,7 @@ pub fn leading_family(line: &[Token]) -> Option<Family> {
 }
 
 /// Returns whether the tokens begin with a colon that ends a name. In `1:x`, it joins a term and a command.
-pub fn ends_name(tokens: &[Token]) -> bool {
+pub(crate) fn ends_name(tokens: &[Token]) -> bool {
     match tokens {
         [colon, next, ..] => colon.is_symbol(":") && (next.after_space || next.is_symbol(OPENERS)),
         [colon] => colon.is_symbol(":"),
@@ -72,7 +72,7 @@ fn is_short_id(token: &Token) -> bool {
 }
 
 /// Parses the name at the start of `tokens`, and returns it with the tokens after it.
-pub fn take(tokens: &[Token]) -> Option<(Name, &[Token])> {
+pub(super) fn take(tokens: &[Token]) -> Option<(Name, &[Token])> {
     let (first, after) = tokens.split_first()?;
     if let Some(length) = bracketed_name_length(tokens).or_else(|| compound_name_length(tokens)) {
         let (name, rest) = tokens.split_at(length);
@@ -147,7 +147,7 @@ fn is_one_word_name(word: &Token, after: &[Token]) -> bool {
 }
 
 /// Rewrites a line that begins with a range, such as `S1-S3:`, `S1..3:` or `A-C:`, as one that lists the names.
-pub fn range(line: &[Token]) -> Option<Vec<Token>> {
+pub(super) fn range(line: &[Token]) -> Option<Vec<Token>> {
     let (first, after) =
         line.split_first().filter(|(first, _)| first.kind == TokenKind::Word && first.is_identifier())?;
     let (from, to, rest) = match first.text.split_once('-') {
@@ -185,7 +185,7 @@ pub fn range(line: &[Token]) -> Option<Vec<Token>> {
 }
 
 /// Normalises a name for comparison: lower case, without spaces, brackets, hyphens or underscores.
-pub fn key(name: &str) -> String {
+pub(super) fn key(name: &str) -> String {
     name.to_lowercase().replace(|character: char| character.is_whitespace() || "()[]-_".contains(character), "")
 }
 
@@ -199,7 +199,7 @@ fn split_suffix(name: &str) -> (&str, &str) {
 
 /// Returns the index of `wanted` in `names`. If it is unambiguous, `A` also matches `Node A`, and `2` or `server 2`
 /// matches `S2`.
-pub fn find<'a>(names: impl Iterator<Item = &'a str> + Clone, wanted: &str) -> Option<usize> {
+pub(super) fn find<'a>(names: impl Iterator<Item = &'a str> + Clone, wanted: &str) -> Option<usize> {
     if let Some(exact) = names.clone().position(|name| key(name) == key(wanted)) {
         return Some(exact);
     }
@@ -218,7 +218,7 @@ fn can_refer_to(reference: &str, name: &str) -> bool {
 }
 
 /// Returns names that continue the series of the first one: `S2`, `S3` and so on after `S1`, or `(b)` after `(a)`.
-pub fn series(first: &str) -> impl Iterator<Item = String> {
+pub(crate) fn series(first: &str) -> impl Iterator<Item = String> {
     let (stem, end) = split_suffix(first);
     let closer = &first[stem.len() + end.len()..];
     (1..).map(move |step: u8| match (end.parse::<u16>(), end.as_bytes()) {

@@ -18,7 +18,7 @@ use consensus_simulation::english;
 
 /// The notes about one node, each with its location in the text.
 #[derive(Clone, Debug, Default)]
-pub struct Notes {
+pub(super) struct Notes {
     pub leader: Option<Location>,
     pub down: Option<Location>,
     /// The term's number. If `leader` is set, this is the term that the node leads.
@@ -26,12 +26,12 @@ pub struct Notes {
 }
 
 impl Notes {
-    pub fn is_empty(&self) -> bool {
+    pub(super) fn is_empty(&self) -> bool {
         self.leader.is_none() && self.down.is_none() && self.term.is_none()
     }
 
     /// Parses the note at the start of `tokens`, and returns the tokens after it.
-    pub fn take<'a>(&mut self, tokens: &'a [Token]) -> Option<&'a [Token]> {
+    pub(super) fn take<'a>(&mut self, tokens: &'a [Token]) -> Option<&'a [Token]> {
         let (first, rest) = tokens.split_first()?;
         match first.meaning {
             Meaning::Leader => self.leader = Some(first.location),
@@ -58,7 +58,7 @@ impl Notes {
     }
 
     /// Consumes successive notes and the filler words, brackets and commas between them. Returns the remaining tokens.
-    pub fn take_all<'a>(&mut self, mut tokens: &'a [Token]) -> &'a [Token] {
+    pub(crate) fn take_all<'a>(&mut self, mut tokens: &'a [Token]) -> &'a [Token] {
         while let Some(rest) =
             self.take(skip_while(tokens, |token| token.meaning == Meaning::Filler || token.is_symbol("([,")))
         {
@@ -68,7 +68,7 @@ impl Notes {
     }
 
     /// Merges further notes about the same node. Fails if they give a different term.
-    pub fn add(&mut self, other: Notes) -> Result<()> {
+    pub(crate) fn add(&mut self, other: Notes) -> Result<()> {
         if let (Some(existing), Some(other)) = (&self.term, &other.term)
             && existing.text != other.text
         {
@@ -81,14 +81,14 @@ impl Notes {
     }
 
     /// Fails if there is a note that only Raft has.
-    pub fn reject_raft_notes(&self) -> Result<()> {
+    pub(crate) fn reject_raft_notes(&self) -> Result<()> {
         let location = self.leader.or(self.term.as_ref().map(|term| term.location));
         location.map_or(Ok(()), |location| location.fail("Only Raft logs have a leader and terms, so leave this out."))
     }
 }
 
 /// Parses the number after a word, as in `term 4`, `term = 4` or `term is 4`.
-pub fn number_after(tokens: &[Token]) -> Option<(&Token, &[Token])> {
+pub(crate) fn number_after(tokens: &[Token]) -> Option<(&Token, &[Token])> {
     skip_while(tokens, |token| token.is_symbol(":=") || token.is_word("is"))
         .split_first()
         .filter(|(number, _)| number.is_number())
@@ -96,7 +96,7 @@ pub fn number_after(tokens: &[Token]) -> Option<(&Token, &[Token])> {
 
 /// Notes about the named nodes. Without names, they refer to the leader or the whole cluster.
 #[derive(Clone, Debug, Default)]
-pub struct Statement {
+pub(super) struct Statement {
     pub names: Vec<Name>,
     pub notes: Notes,
     /// The number of nodes in the cluster.
@@ -106,7 +106,7 @@ pub struct Statement {
 }
 
 /// Parses the size at the start of `tokens`: `5 nodes`, `five servers`, `nodes: 5`, `n = 5`, `cluster of 5`.
-pub fn size(tokens: &[Token]) -> Option<(usize, &[Token])> {
+pub(super) fn size(tokens: &[Token]) -> Option<(usize, &[Token])> {
     let count = |token: &Token| token.text.parse().ok().or_else(|| (1..=10).find(|n| english::number(*n) == token.key));
     let is_noun =
         |token: &Token| token.meaning == Meaning::Nodes || (token.meaning == Meaning::Node && !token.is_word("name"));
@@ -125,7 +125,7 @@ pub fn size(tokens: &[Token]) -> Option<(usize, &[Token])> {
 const STATEMENT_FILLERS: &str = "on suppose assume consider that becomes became goes went election still also";
 
 /// The pseudo-name for a phrase such as "all other nodes".
-pub const OTHERS: &str = "others";
+pub(crate) const OTHERS: &str = "others";
 
 /// Parses a phrase such as `everyone`, `each server` or `all other nodes` as one name.
 fn group(tokens: &[Token]) -> Option<(Name, &[Token])> {
@@ -140,7 +140,7 @@ fn group(tokens: &[Token]) -> Option<(Name, &[Token])> {
 }
 
 /// Parses a line that has nothing but statements, such as `S1 is the leader of term 4, and S2 and S3 are down`.
-pub fn statements(mut tokens: &[Token]) -> Option<Vec<Statement>> {
+pub(crate) fn statements(mut tokens: &[Token]) -> Option<Vec<Statement>> {
     if tokens.last()?.is_symbol(":") {
         return None;
     }

@@ -17,7 +17,7 @@ use super::{notes, prose};
 
 /// Treats a line that does not start like the other rows, such as `Note 1` among `S1: …` and `S2: …`, as ambiguous: one
 /// interpretation keeps it, and the other removes it.
-pub fn remove_stray_lines(lines: &mut Vec<&[Token]>, context: &mut Context) {
+pub(crate) fn remove_stray_lines(lines: &mut Vec<&[Token]>, context: &mut Context) {
     let heads: Vec<Head> = lines.iter().filter(|line| has_rows(line)).filter_map(|line| head(trim(line))).collect();
     let has_series = heads.iter().any(|head| is_series(&head.family(), &heads));
     lines.retain(|line| {
@@ -72,11 +72,11 @@ fn starts_like_prose(line: &[Token], first: &Token) -> bool {
     matches!(first.meaning, Meaning::Filler | Meaning::Unsupported) && !is_state
 }
 
-pub const STRAY_LINE: &str =
+pub(crate) const STRAY_LINE: &str =
     "This line looks like neither the other rows nor a statement such as “down S1” or “5 nodes”.";
 
 /// Asks the user to confirm rows without names whose first numbers are 1, 2, 3 and so on.
-pub fn check_first_column(lines: &[&[Token]], context: &mut Context) {
+pub(crate) fn check_first_column(lines: &[&[Token]], context: &mut Context) {
     let rows: Vec<&[Token]> = lines.iter().filter(|line| has_rows(line)).map(|line| trim(line)).collect();
     let is_counted = |(row, number): (&&[Token], usize)| {
         head(row).is_none() && row.first().is_some_and(|first| first.text == number.to_string())
@@ -89,7 +89,7 @@ pub fn check_first_column(lines: &[&[Token]], context: &mut Context) {
 
 /// Asks the user to confirm a name such as the second one of `S1: 1 2 | applied: 1`, which could be a field of the row
 /// before it.
-pub fn check_inline_names(items: &[Item], context: &mut Context) {
+pub(crate) fn check_inline_names(items: &[Item], context: &mut Context) {
     for pair in items.windows(2) {
         if let [Item::Row(before), Item::Row(row)] = pair
             && before.location.line == row.location.line
@@ -104,7 +104,7 @@ pub fn check_inline_names(items: &[Item], context: &mut Context) {
 
 /// States that a line such as `Carol:` is an empty node. Above all other rows it could be a heading, so the user is
 /// asked.
-pub fn note_empty_rows(items: &[Item], context: &mut Context) {
+pub(crate) fn note_empty_rows(items: &[Item], context: &mut Context) {
     for (offset, item) in items.iter().enumerate() {
         let Item::Row(row) = item else { continue };
         if !row.body.is_empty() || row.name.is_empty() || Family::of(&row.name) != Family::Word {
@@ -120,7 +120,7 @@ pub fn note_empty_rows(items: &[Item], context: &mut Context) {
 }
 
 /// Fails at a line such as `f = 1` among rows that are written without `=`.
-pub fn check_settings(lines: &[&[Token]]) -> Result<()> {
+pub(crate) fn check_settings(lines: &[&[Token]]) -> Result<()> {
     let heads = lines.iter().filter(|line| notes::statements(line).is_none()).filter_map(|line| head(line));
     let (settings, rows): (Vec<Head>, Vec<Head>) = heads.partition(|head| head.symbol == Some('='));
     match &settings[..] {
@@ -132,7 +132,7 @@ pub fn check_settings(lines: &[&[Token]]) -> Result<()> {
 }
 
 /// Asks the user to confirm a dash after a name, as in `S2 - 1`, unless all rows have one.
-pub fn check_dashes(lines: &[&[Token]], context: &mut Context) {
+pub(crate) fn check_dashes(lines: &[&[Token]], context: &mut Context) {
     let heads = lines.iter().filter(|line| has_rows(line)).filter_map(|line| head(line));
     let bodies: Vec<&[Token]> = heads.filter(|head| head.symbol.is_none()).map(|head| head.body).collect();
     let dashed =
@@ -146,7 +146,7 @@ pub fn check_dashes(lines: &[&[Token]], context: &mut Context) {
 }
 
 /// Asks the user to confirm a statement such as `S1 was the leader`, which may no longer hold.
-pub fn check_tense(lines: &[&[Token]], context: &mut Context) {
+pub(crate) fn check_tense(lines: &[&[Token]], context: &mut Context) {
     for line in lines.iter().filter(|line| !line.iter().any(|token| token.is_word("elected"))) {
         let has_note = line.iter().any(|token| matches!(token.meaning, Meaning::Leader | Meaning::Down));
         if has_note && let Some(verb) = line.iter().find(|token| token.is_word("was were")) {

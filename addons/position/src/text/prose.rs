@@ -36,7 +36,7 @@ const STATUS_WORDS: &str = "primary master ldr elected stopped stops killed halt
                             unreachable disconnected isolated partitioned";
 
 /// Returns what follows the title in a line, or the whole line if it has no title.
-pub fn after_title(line: &[Token]) -> &[Token] {
+pub(crate) fn after_title(line: &[Token]) -> &[Token] {
     let mut rest = skip_while(line, |token| token.is_symbol(SEPARATORS));
     let initial_len = rest.len();
     loop {
@@ -73,7 +73,7 @@ fn begins_with_node_name(tokens: &[Token]) -> bool {
 }
 
 /// Returns whether a line is a question.
-pub fn is_question(line: &[Token]) -> bool {
+pub(crate) fn is_question(line: &[Token]) -> bool {
     let line = trim(line);
     match line {
         // `Who can be elected`
@@ -91,7 +91,7 @@ pub fn is_question(line: &[Token]) -> bool {
 }
 
 /// Returns whether a line has only words that state nothing about the cluster.
-pub fn is_heading(line: &[Token]) -> bool {
+pub(crate) fn is_heading(line: &[Token]) -> bool {
     use Meaning::{Filler, Log, Node, Nodes};
     let is_neutral = |token: &Token| {
         matches!(token.meaning, Meaning::None | Filler | Log | Node | Nodes) || words::kind_named(&token.key).is_some()
@@ -111,7 +111,7 @@ pub fn is_heading(line: &[Token]) -> bool {
 }
 
 /// Finds a phrase such as `five servers`.
-pub fn find_size(tokens: &[Token]) -> Option<(usize, Location)> {
+pub(crate) fn find_size(tokens: &[Token]) -> Option<(usize, Location)> {
     (0..tokens.len()).find_map(|offset| {
         let (size, _) = notes::size(&tokens[offset..])?;
         Some((size, tokens[offset].location))
@@ -120,7 +120,7 @@ pub fn find_size(tokens: &[Token]) -> Option<(usize, Location)> {
 
 /// Records that a title, question or heading is skipped. Fails if it mentions a node's crash, which could change the
 /// answer.
-pub fn ignore(tokens: &[Token], context: &mut Context) -> Result<()> {
+pub(crate) fn ignore(tokens: &[Token], context: &mut Context) -> Result<()> {
     let is_node = |token: &Token| token.is_identifier() && token.text != "a" && Family::of(&token.text) != Family::Word;
     if let Some(crash) = tokens.iter().find(|token| token.meaning == Meaning::Down)
         && tokens.iter().any(is_node)
@@ -146,12 +146,12 @@ pub fn ignore(tokens: &[Token], context: &mut Context) -> Result<()> {
 }
 
 /// Returns the assumption that some tokens are ignored.
-pub fn ignored(tokens: &[Token]) -> String {
+pub(crate) fn ignored(tokens: &[Token]) -> String {
     format!("{} is ignored.", quote(tokens))
 }
 
 /// Returns whether a remark may say something that changes the answer.
-pub fn may_state_fact(remark: &[Token]) -> bool {
+pub(crate) fn may_state_fact(remark: &[Token]) -> bool {
     use Meaning::{CurrentTerm, Down, Leader, Restart, Term};
     let is_fact = |token: &Token| {
         matches!(token.meaning, Leader | Down | Restart | Term | CurrentTerm)
@@ -163,7 +163,7 @@ pub fn may_state_fact(remark: &[Token]) -> bool {
 
 /// Returns whether a line only points at a cell of another one, as `^ commit point` does, and records that it is
 /// skipped.
-pub fn skip_pointer_line(line: &[Token], context: &mut Context) -> bool {
+pub(crate) fn skip_pointer_line(line: &[Token], context: &mut Context) -> bool {
     const POINTERS: &str = "^↑↓▲▼⬆⬇";
     let line = trim(line);
     let has_pointer = line.first().into_iter().chain(line.last()).any(|token| token.is_symbol(POINTERS));
@@ -187,7 +187,7 @@ pub fn skip_pointer_line(line: &[Token], context: &mut Context) -> bool {
 }
 
 /// Removes a remark after an arrow. In `x ← y`, the arrow is part of a command.
-pub fn without_arrow_remark<'a>(line: &'a [Token], context: &mut Context) -> &'a [Token] {
+pub(crate) fn without_arrow_remark<'a>(line: &'a [Token], context: &mut Context) -> &'a [Token] {
     let begins_remark =
         |&offset: &usize| line[offset].is_symbol("←") && line[offset].after_space && !line[offset - 1].is_identifier();
     let Some(arrow) = top_level_offsets(line).skip(1).find(begins_remark) else { return line };
@@ -203,7 +203,7 @@ pub fn without_arrow_remark<'a>(line: &'a [Token], context: &mut Context) -> &'a
 }
 
 /// Splits a row that ends with words in parentheses into the tokens before them and the tokens in them.
-pub fn final_parentheses(row: &[Token]) -> Option<(&[Token], &[Token])> {
+pub(crate) fn final_parentheses(row: &[Token]) -> Option<(&[Token], &[Token])> {
     let last_group = top_level_offsets(row).filter(|&offset| !row[offset].is_symbol(SEPARATORS)).last()?;
     let (before, group) = row.split_at(last_group);
     let (inner, _) = split_bracketed(group)?;
@@ -213,6 +213,6 @@ pub fn final_parentheses(row: &[Token]) -> Option<(&[Token], &[Token])> {
 }
 
 /// Returns a row without the words in parentheses at its end.
-pub fn before_final_parentheses(row: &[Token]) -> &[Token] {
+pub(crate) fn before_final_parentheses(row: &[Token]) -> &[Token] {
     final_parentheses(row).map_or(row, |(before, _)| before)
 }

@@ -10,7 +10,7 @@ use crate::position::Kind;
 
 /// One node of the input, with its state still as tokens.
 #[derive(Clone, Debug)]
-pub struct Row {
+pub(super) struct Row {
     pub location: Location,
     /// Empty for an unnamed row, until `Cluster::of` assigns a name.
     pub name: String,
@@ -21,23 +21,23 @@ pub struct Row {
     pub is_implied: bool,
 }
 
-pub enum Item {
+pub(super) enum Item {
     Row(Row),
     Statement(Statement),
 }
 
 /// Returns whether a line is anything other than a list of statements.
-pub fn has_rows(line: &[Token]) -> bool {
+pub(crate) fn has_rows(line: &[Token]) -> bool {
     notes::statements(line).is_none()
 }
 
 /// Returns whether a token is a Paxos or broadcast keyword, such as "accepted" or "send".
-pub fn is_verb(token: &Token) -> bool {
+pub(crate) fn is_verb(token: &Token) -> bool {
     matches!(token.meaning.kind(), Some(Kind::Paxos | Kind::Broadcast))
 }
 
 /// The beginning of a row, up to its state.
-pub struct Head<'a> {
+pub(super) struct Head<'a> {
     pub name: Name,
     pub notes: Notes,
     /// The `:`, `=` or `→` that ends the head, if any.
@@ -46,12 +46,12 @@ pub struct Head<'a> {
 }
 
 impl Head<'_> {
-    pub fn family(&self) -> Family {
+    pub(crate) fn family(&self) -> Family {
         Family::of(&self.name.text)
     }
 
     /// Returns whether the body begins like the state of a node.
-    pub fn has_state(&self) -> bool {
+    pub(crate) fn has_state(&self) -> bool {
         let first = skip_while(self.body, |token| token.is_symbol(SEPARATORS) || token.is_word("has")).first();
         first.is_some_and(|first| {
             self.symbol.is_some() || first.is_number() || first.is_symbol(OPENERS) || is_verb(first)
@@ -63,7 +63,7 @@ impl Head<'_> {
 const MAX_NAME_WORDS: usize = 3;
 
 /// Parses the head of a row, or returns `None` if the tokens do not start with a name.
-pub fn head(tokens: &[Token]) -> Option<Head<'_>> {
+pub(super) fn head(tokens: &[Token]) -> Option<Head<'_>> {
     let mut notes = Notes::default();
     let (name, rest) = take_name(tokens, &mut notes)?;
     if let Some(head) = multi_word_head(tokens) {

@@ -12,17 +12,17 @@ use super::tokens::{OPENERS, SEPARATORS, Token, skip_while, top_level_offsets};
 use super::words::Meaning;
 
 /// The words that agree with the written order of the events, and so add nothing.
-pub const ADVERBS: &str = "also next later finally afterwards subsequently eventually immediately";
+pub(crate) const ADVERBS: &str = "also next later finally afterwards subsequently eventually immediately";
 
 /// The words that can join two sentences.
 const CONJUNCTIONS: &str = "and then but so while whereas meanwhile concurrently";
 
 /// The words that can appear before a verb, but name no node.
-pub const NOT_NAMES: &str =
+pub(crate) const NOT_NAMES: &str =
     "after before when while once upon until if since he she they we who which nobody someone both neither";
 
 /// Removes the number and the connecting words before a sentence, as in `2. Then B sends y`.
-pub fn without_introduction(line: &[Token]) -> &[Token] {
+pub(crate) fn without_introduction(line: &[Token]) -> &[Token] {
     let unnumbered = match line {
         [number, mark, rest @ ..] if number.is_number() && mark.is_symbol(".)") => rest,
         _ => line,
@@ -32,7 +32,7 @@ pub fn without_introduction(line: &[Token]) -> &[Token] {
 }
 
 /// Splits a row before each further subject.
-pub fn split(mut line: &[Token], context: &mut Context) -> Vec<Vec<Token>> {
+pub(super) fn split(mut line: &[Token], context: &mut Context) -> Vec<Vec<Token>> {
     let mut parts = Vec::new();
     while let Some(start) = next_subject(line, context) {
         let connectors = line[..start].iter().rev().take_while(|token| is_connector(token)).count();

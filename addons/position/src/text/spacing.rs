@@ -19,7 +19,7 @@ const MIXED_NOTATION: &str =
 const ONE_LOG: &str = "Each row is read as one log, without regard to its spacing.";
 
 /// Checks that a row has the same separator between all entries. `max_length` is the length of the longest log.
-pub fn check_separators(body: &Body, max_length: usize, context: &mut Context) -> Result<()> {
+pub(crate) fn check_separators(body: &Body, max_length: usize, context: &mut Context) -> Result<()> {
     let mut previous_separator: Option<Option<&str>> = None;
     let mut separator_changes = 0;
     for (left, right) in body.neighbours() {
@@ -109,7 +109,7 @@ fn aligned_columns(body: &Body, indexes: &Indexes) -> Option<Vec<usize>> {
 }
 
 /// Gives each entry the index above it if the whole table is aligned by spaces, and returns whether it is.
-pub fn align(bodies: &mut [Body], indexes: &Indexes) -> bool {
+pub(crate) fn align(bodies: &mut [Body], indexes: &Indexes) -> bool {
     let rows: Option<Vec<_>> = bodies.iter().map(|body| aligned_columns(body, indexes)).collect();
     let Some(rows) = rows else { return false };
     if !rows.iter().any(|columns| columns.first() == Some(&0)) {
@@ -144,7 +144,7 @@ fn max_ordinary_gap(bodies: &[Body]) -> usize {
 }
 
 /// Asks the user to confirm a gap that has room for another entry.
-pub fn check_gaps(bodies: &[Body], context: &mut Context) {
+pub(crate) fn check_gaps(bodies: &[Body], context: &mut Context) {
     let max_gap = max_ordinary_gap(bodies);
     for body in bodies {
         if let Some((_, entry)) = gaps(body).find(|(gap, _)| *gap > max_gap) {

@@ -6,12 +6,12 @@ use super::words::{self, Meaning};
 use crate::position::{MAX_TEXT, MAX_WORD};
 
 /// The symbols that separate the cells of a row.
-pub const SEPARATORS: &str = "\t|;,";
-pub const OPENERS: &str = "([{<";
-pub const CLOSERS: &str = ")]}>";
+pub(crate) const SEPARATORS: &str = "\t|;,";
+pub(crate) const OPENERS: &str = "([{<";
+pub(crate) const CLOSERS: &str = ")]}>";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TokenKind {
+pub(super) enum TokenKind {
     Word,
     /// Digits, with at most one point between them.
     Number,
@@ -21,7 +21,7 @@ pub enum TokenKind {
 }
 
 #[derive(Clone, Debug)]
-pub struct Token {
+pub(super) struct Token {
     pub kind: TokenKind,
     pub text: String,
     /// The word normalised by [`words::key`]. Empty for the other kinds.
@@ -41,27 +41,27 @@ impl Token {
     }
 
     /// Creates a synthetic symbol that does not appear in the text.
-    pub fn symbol(symbol: char, location: Location) -> Token {
+    pub(crate) fn symbol(symbol: char, location: Location) -> Token {
         Token::new(TokenKind::Symbol, symbol.to_string(), location, true)
     }
 
     /// Returns whether the token is one of the characters in `symbols`.
-    pub fn is_symbol(&self, symbols: &str) -> bool {
+    pub(crate) fn is_symbol(&self, symbols: &str) -> bool {
         self.kind == TokenKind::Symbol && symbols.contains(&self.text)
     }
 
     /// Returns whether the token is one of the space-separated words in `list`.
-    pub fn is_word(&self, list: &str) -> bool {
+    pub(crate) fn is_word(&self, list: &str) -> bool {
         self.kind == TokenKind::Word && words::contains_word(list, &self.key)
     }
 
     /// Returns the column after the token's text.
-    pub fn end_column(&self) -> usize {
+    pub(crate) fn end_column(&self) -> usize {
         self.location.column + self.text.chars().count()
     }
 
     /// Returns the number of open brackets after the token, given the number before it.
-    pub fn depth_after(&self, depth: usize) -> usize {
+    pub(crate) fn depth_after(&self, depth: usize) -> usize {
         if self.is_symbol(OPENERS) {
             depth + 1
         } else if self.is_symbol(CLOSERS) {
@@ -71,26 +71,26 @@ impl Token {
         }
     }
 
-    pub fn is_number(&self) -> bool {
+    pub(crate) fn is_number(&self) -> bool {
         self.kind == TokenKind::Number
     }
 
     /// Returns whether the token can be a name or a value: quoted text, or a word that is not a keyword.
-    pub fn is_identifier(&self) -> bool {
+    pub(crate) fn is_identifier(&self) -> bool {
         self.kind == TokenKind::Quoted || (self.kind == TokenKind::Word && self.meaning == Meaning::None)
     }
 
     /// Returns whether the token marks an absent value, as `none`, `-` and `_` do.
-    pub fn is_placeholder(&self) -> bool {
+    pub(crate) fn is_placeholder(&self) -> bool {
         self.meaning == Meaning::Nothing || self.is_symbol("-_")
     }
 
-    pub fn is_unknown(&self) -> bool {
+    pub(crate) fn is_unknown(&self) -> bool {
         self.meaning == Meaning::Unknown || self.is_symbol("?")
     }
 
     /// Fails with an error that quotes the token and says what was expected instead.
-    pub fn unexpected<T>(&self, expected: &str) -> Result<T> {
+    pub(crate) fn unexpected<T>(&self, expected: &str) -> Result<T> {
         let text: String = self.text.chars().take(MAX_WORD).collect();
         self.location.fail(match self.meaning {
             Meaning::Unsupported => format!("A position does not record “{text}”, so leave it out."),
@@ -106,22 +106,22 @@ impl Token {
 }
 
 /// Removes the leading tokens that satisfy `predicate`.
-pub fn skip_while(tokens: &[Token], predicate: impl Fn(&Token) -> bool) -> &[Token] {
+pub(crate) fn skip_while(tokens: &[Token], predicate: impl Fn(&Token) -> bool) -> &[Token] {
     &tokens[tokens.iter().take_while(|token| predicate(token)).count()..]
 }
 
 /// Removes the separators at both ends, such as a spreadsheet's empty cells.
-pub fn trim(tokens: &[Token]) -> &[Token] {
+pub(super) fn trim(tokens: &[Token]) -> &[Token] {
     let end = tokens.iter().rposition(|token| !token.is_symbol(SEPARATORS)).map_or(0, |last| last + 1);
     skip_while(&tokens[..end], |token| token.is_symbol(SEPARATORS))
 }
 
-pub fn count_numbers(tokens: &[Token]) -> usize {
+pub(crate) fn count_numbers(tokens: &[Token]) -> usize {
     tokens.iter().filter(|token| token.is_number()).count()
 }
 
 /// Returns the text of some tokens in quotation marks, shortened for a message.
-pub fn quote(tokens: &[Token]) -> String {
+pub(crate) fn quote(tokens: &[Token]) -> String {
     const MAX_QUOTED: usize = 80;
     let text = to_text(trim(tokens));
     match text.char_indices().nth(MAX_QUOTED) {
@@ -131,7 +131,7 @@ pub fn quote(tokens: &[Token]) -> String {
 }
 
 /// Returns the offsets of the tokens outside all brackets, including each outermost opening bracket.
-pub fn top_level_offsets(tokens: &[Token]) -> impl Iterator<Item = usize> {
+pub(crate) fn top_level_offsets(tokens: &[Token]) -> impl Iterator<Item = usize> {
     let mut depth = 0_usize;
     (0..tokens.len()).filter(move |&offset| {
         let is_outside = depth == 0;
@@ -141,7 +141,7 @@ pub fn top_level_offsets(tokens: &[Token]) -> impl Iterator<Item = usize> {
 }
 
 /// Splits the tokens at each of `symbols` that is outside brackets.
-pub fn split<'a>(tokens: &'a [Token], symbols: &str) -> Vec<&'a [Token]> {
+pub(super) fn split<'a>(tokens: &'a [Token], symbols: &str) -> Vec<&'a [Token]> {
     let mut start = 0;
     let ends = top_level_offsets(tokens).filter(|&offset| tokens[offset].is_symbol(symbols)).chain([tokens.len()]);
     let mut parts = Vec::new();
@@ -153,7 +153,7 @@ pub fn split<'a>(tokens: &'a [Token], symbols: &str) -> Vec<&'a [Token]> {
 }
 
 /// Returns the content of the brackets at the start of `tokens`, and the tokens after them.
-pub fn split_bracketed(tokens: &[Token]) -> Option<(&[Token], &[Token])> {
+pub(crate) fn split_bracketed(tokens: &[Token]) -> Option<(&[Token], &[Token])> {
     if !tokens.first()?.is_symbol(OPENERS) {
         return None;
     }
@@ -163,14 +163,14 @@ pub fn split_bracketed(tokens: &[Token]) -> Option<(&[Token], &[Token])> {
 }
 
 /// Returns the text of some tokens.
-pub fn to_text(tokens: &[Token]) -> String {
+pub(crate) fn to_text(tokens: &[Token]) -> String {
     let text: String =
         tokens.iter().flat_map(|token| [if token.after_space { " " } else { "" }, &token.text]).collect();
     text.trim().replace('\t', " ")
 }
 
 /// Returns a name, a value or a command if its length is within the limit.
-pub fn check_length(text: String, what: &str, location: Location) -> Result<String> {
+pub(crate) fn check_length(text: String, what: &str, location: Location) -> Result<String> {
     match text.chars().count() {
         1..=MAX_WORD => Ok(text),
         _ => location.fail(format!("{what} can have 1 to {MAX_WORD} characters.")),
@@ -178,7 +178,11 @@ pub fn check_length(text: String, what: &str, location: Location) -> Result<Stri
 }
 
 /// Fails if a value or a message differs only in its case from an earlier one.
-pub fn check_case<'a>(earlier: impl IntoIterator<Item = &'a String>, text: &str, location: Location) -> Result<()> {
+pub(crate) fn check_case<'a>(
+    earlier: impl IntoIterator<Item = &'a String>,
+    text: &str,
+    location: Location,
+) -> Result<()> {
     match earlier.into_iter().find(|other| *other != text && other.to_lowercase() == text.to_lowercase()) {
         Some(other) => {
             location.fail(format!("“{text}” and “{other}” differ only in case; spell them alike or rename one."))
@@ -188,7 +192,7 @@ pub fn check_case<'a>(earlier: impl IntoIterator<Item = &'a String>, text: &str,
 }
 
 /// Tokenises each line, and drops empty lines and Markdown code fences.
-pub fn lines(text: &str) -> Result<Vec<Vec<Token>>> {
+pub(crate) fn lines(text: &str) -> Result<Vec<Vec<Token>>> {
     if text.chars().nth(MAX_TEXT).is_some() {
         return Location::START.fail(format!("A position can have up to {MAX_TEXT} characters."));
     }
@@ -323,6 +327,6 @@ fn quoted(characters: &[char]) -> Option<(String, usize)> {
 }
 
 /// Returns whether `text` tokenises as a single word that is not a keyword.
-pub fn is_bare_identifier(text: &str) -> bool {
+pub(crate) fn is_bare_identifier(text: &str) -> bool {
     matches!(tokenise_line(text, 1).as_deref(), Ok([only]) if only.is_identifier() && only.text == text)
 }

@@ -4,7 +4,7 @@ use crate::position::Kind;
 
 /// The keyword category of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Meaning {
+pub(super) enum Meaning {
     /// Not a keyword: a name, value, command, number or symbol.
     None,
     /// A word that carries no information, such as "the".
@@ -85,42 +85,42 @@ const WORDS: [(Meaning, &str); 22] = [
 ];
 
 /// The words between cases that are shown side by side.
-pub const ALTERNATIVE: &str = "or vs versus";
+pub(crate) const ALTERNATIVE: &str = "or vs versus";
 
 /// The words that stand for all nodes.
-pub const ALL: &str = "all everyone everybody every each everywhere";
+pub(super) const ALL: &str = "all everyone everybody every each everywhere";
 
 /// Returns whether the space-separated `list` contains `word`.
-pub fn contains_word(list: &str, word: &str) -> bool {
+pub(crate) fn contains_word(list: &str, word: &str) -> bool {
     list.split(' ').any(|listed| listed == word)
 }
 
 /// Normalises a word for lookup: lower case, without `_` or `-`.
-pub fn key(word: &str) -> String {
+pub(super) fn key(word: &str) -> String {
     word.to_lowercase().replace(['_', '-'], "")
 }
 
 /// Returns the digits of an entry such as `t3` or `Term3`.
-pub fn term_digits(word: &str) -> Option<&str> {
+pub(crate) fn term_digits(word: &str) -> Option<&str> {
     let digits = word.trim_start_matches(|character: char| character.is_ascii_alphabetic());
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
     (is_number && contains_word("t term", &key(&word[..word.len() - digits.len()]))).then_some(digits)
 }
 
 /// Returns the protocol that a normalised word names, such as "raft".
-pub fn kind_named(key: &str) -> Option<Kind> {
+pub(crate) fn kind_named(key: &str) -> Option<Kind> {
     let kinds =
         [(Kind::Raft, "raft"), (Kind::Paxos, "paxos synod"), (Kind::Broadcast, "broadcast broadcasts multicast")];
     kinds.into_iter().find(|(_, words)| contains_word(words, key)).map(|(kind, _)| kind)
 }
 
 impl Meaning {
-    pub fn of(key: &str) -> Meaning {
+    pub(super) fn of(key: &str) -> Meaning {
         WORDS.iter().find(|(_, words)| contains_word(words, key)).map_or(Meaning::None, |(meaning, _)| *meaning)
     }
 
     /// Returns the protocol that this keyword implies, if it belongs to only one.
-    pub fn kind(self) -> Option<Kind> {
+    pub(super) fn kind(self) -> Option<Kind> {
         use Meaning::*;
         match self {
             Leader | Term | CurrentTerm => Some(Kind::Raft),

@@ -98,7 +98,7 @@ fn entry(Entry { term, command }: &Entry) -> String {
 }
 
 /// Returns the row of an acceptor. `can_be_empty` says that an empty row means "promised nothing".
-pub fn acceptor(node: &Acceptor, can_be_empty: bool) -> String {
+pub(crate) fn acceptor(node: &Acceptor, can_be_empty: bool) -> String {
     let Some(AcceptorState { promised, accepted, history }) = &node.state else {
         return format!("{}: ?", name(&node.name));
     };

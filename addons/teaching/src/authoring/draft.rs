@@ -12,7 +12,6 @@ use thiserror::Error;
 /// The kind of file that a draft holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Kind {
     Challenge,
     Lesson,
@@ -22,7 +21,6 @@ pub enum Kind {
 
 /// Why a file cannot be opened in an editor.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum DraftError {
     /// The file is not valid JSON.
     #[error(transparent)]
@@ -40,7 +38,6 @@ pub enum DraftError {
 
 /// A file that need not be valid yet. It is stored as JSON, so that fields unknown to the editor are preserved.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Draft {
     pub kind: Kind,
     pub file: Value,

@@ -14,12 +14,11 @@ pub use history::History;
 use consensus_engine::learning::DocumentError;
 use thiserror::Error;
 
-pub use files::{ChallengeFile, Fields, Header, LessonFile, Limits, SetFile, SlideFile, StepFile, StopFile, WithText};
+pub use files::{ChallengeFile, Fields, Header, LessonFile, Limits, SetFile, SlideFile, StepFile, WithText};
 pub use steps::plain::{ADD_PLAIN_SLIDE, Extent, new_plain_slide};
 
 /// Why a draft cannot be saved.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum SaveError {
     /// A text field of a challenge is invalid.
     #[error(transparent)]

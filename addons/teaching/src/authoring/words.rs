@@ -2,22 +2,20 @@
 
 use super::Kind;
 
-pub const DRAFTS: &str = "Your drafts";
-pub const UNTITLED: &str = "Untitled";
+pub(crate) const UNTITLED: &str = "Untitled";
 pub const UNDO: &str = "Undo";
 pub const REDO: &str = "Redo";
 pub const SAVE: &str = "Save your copy";
 pub const SAVE_NOTE: &str = "A file with all solutions, which you can open here again.";
 pub const REMOVE: &str = "Remove";
 pub const RESTORE: &str = "Bring it back";
-pub const OPEN: &str = "Edit a file of yours";
 pub const KEPT: &str = "This browser keeps the draft.";
 pub const MAY_BE_DELETED: &str = "This browser may delete the draft. Save your copy to keep it.";
 pub const NOT_KEPT: &str = "This browser cannot keep the draft. Save your copy before you leave.";
 pub const NO_DRAFT: &str = "This browser does not have this draft. Open its file under Teach.";
-pub const HANDOUT: &str =
+pub(crate) const HANDOUT: &str =
     "This is a students’ copy, which has no solution. Open your own copy of the challenge to edit it.";
-pub const NO_EDITOR: &str = "Only a challenge, a lesson, slides or a course can be edited here.";
+pub(crate) const NO_EDITOR: &str = "Only a challenge, a lesson, slides or a course can be edited here.";
 
 /// The label of the lecturer's toolbar.
 pub const BAR: &str = "Make something from this run";

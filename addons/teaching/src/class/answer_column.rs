@@ -16,12 +16,12 @@ use super::row::Row;
 const MIN_TEACHER_LINK_ROWS: usize = 3;
 
 /// Returns whether the links of a column look like the teacher's.
-pub fn has_teacher_links(column: &Column) -> bool {
+pub(crate) fn has_teacher_links(column: &Column) -> bool {
     column.meaning == Meaning::AnswerKey || (column.has_same_link && column.link_count >= MIN_TEACHER_LINK_ROWS)
 }
 
 /// Selects the answer columns of a table without a heading row. Different rows may use different columns.
-pub fn find_without_heading(columns: &[Column], rows: &[Row]) -> Selection {
+pub(crate) fn find_without_heading(columns: &[Column], rows: &[Row]) -> Selection {
     let mut candidates: Vec<&Column> =
         columns.iter().filter(|column| column.link_count + column.claim_count > 0).collect();
     if candidates.is_empty() {
@@ -36,7 +36,7 @@ pub fn find_without_heading(columns: &[Column], rows: &[Row]) -> Selection {
 }
 
 /// Selects the answer columns of a table whose heading row covers the first `heading_width` columns.
-pub fn find_with_heading(columns: &[Column], heading_width: usize, rows: &[Row]) -> Selection {
+pub(crate) fn find_with_heading(columns: &[Column], heading_width: usize, rows: &[Row]) -> Selection {
     let has_answers =
         |column: &&Column| column.link_count > 0 || (column.meaning == Meaning::Answer && column.claim_count > 0);
     let mut candidates: Vec<&Column> = columns[..heading_width].iter().filter(has_answers).collect();

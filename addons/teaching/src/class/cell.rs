@@ -15,7 +15,7 @@ const MIN_LINK_REMNANT_BYTES: usize = 150;
 
 /// What a student has handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub(super) enum Answer {
     /// A link to a run. It may be damaged.
     Link(Found),
     /// The word [`CLAIM`].
@@ -26,7 +26,7 @@ pub enum Answer {
 
 /// The parsed content of a table cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cell {
+pub(super) struct Cell {
     /// The text on one line, without markup.
     pub text: String,
     /// The text that may name the student: the whole text if there is no answer, or else the text next to the answer.
@@ -39,7 +39,7 @@ pub struct Cell {
 
 impl Cell {
     /// Parses the cell at index `column`. A cell that is `alone` in its row may hold both the name and the answer.
-    pub fn read(source: &str, column: usize, alone: bool) -> Cell {
+    pub(super) fn read(source: &str, column: usize, alone: bool) -> Cell {
         let without_tags = strip_tags(source);
         let has_markup = without_tags.len() < source.len();
         let is_prose = (has_markup && !alone) || source.trim().contains('\n');
@@ -78,17 +78,17 @@ impl Cell {
     }
 
     /// Returns whether the cell has a link to a run.
-    pub fn has_link(&self) -> bool {
+    pub(crate) fn has_link(&self) -> bool {
         matches!(self.answers.first(), Some(Answer::Link(_)))
     }
 
     /// Returns the encoded run in the first link.
-    pub fn run(&self) -> Option<&str> {
+    pub(super) fn run(&self) -> Option<&str> {
         if let Some(Answer::Link(link)) = self.answers.first() { Some(&link.run) } else { None }
     }
 
     /// Returns whether the cell is a number, a login with a digit, or an e-mail address.
-    pub fn looks_like_id(&self) -> bool {
+    pub(crate) fn looks_like_id(&self) -> bool {
         let has_digit = |word: &str| word.contains(|character: char| character.is_ascii_digit());
         is_email_address(&self.label) || (self.label.split(' ').all(has_digit) && !is_time(&self.label))
     }
@@ -134,12 +134,12 @@ fn repeats(link: &Found, earlier: &Found) -> bool {
 }
 
 /// Returns whether the text is the word [`CLAIM`], however it is capitalised or punctuated.
-pub fn is_claim(text: &str) -> bool {
+pub(crate) fn is_claim(text: &str) -> bool {
     text.trim_matches(|character: char| !character.is_alphanumeric() && character != '?').eq_ignore_ascii_case(CLAIM)
 }
 
 /// Returns whether the link has the claim among its parameters.
-pub fn carries_claim(link: &Found) -> bool {
+pub(crate) fn carries_claim(link: &Found) -> bool {
     link.parameters.split('&').any(|parameter| is_claim(parameter.trim_end_matches('=')))
 }
 
@@ -188,12 +188,12 @@ fn strip_tags(source: &str) -> String {
     text
 }
 
-pub fn is_email_address(text: &str) -> bool {
+pub(crate) fn is_email_address(text: &str) -> bool {
     !text.contains(' ') && text.split_once('@').is_some_and(|(user, host)| !user.is_empty() && host.contains('.'))
 }
 
 /// Returns whether the text has a time of day, or is a date such as 2026-10-01 or 1/10/2026.
-pub fn is_time(text: &str) -> bool {
+pub(crate) fn is_time(text: &str) -> bool {
     let has_time_of_day =
         text.as_bytes().windows(4).any(|window| matches!(window, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']));
     let digit_count = |part: &str| if part.bytes().all(|byte| byte.is_ascii_digit()) { part.len() } else { 0 };

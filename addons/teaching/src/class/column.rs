@@ -14,7 +14,6 @@ const MAX_COUNTER_DIGITS: usize = 3;
 
 /// What a column is used for in marking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Role {
     /// The student ID, which must match the ID in the link if each student has a personal task.
     Id,
@@ -40,7 +39,7 @@ impl Role {
 
 /// The columns selected for a [`Role`], as indices into the file's columns.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Selection {
+pub(super) struct Selection {
     /// The columns in use.
     pub taken: Vec<usize>,
     /// The candidates among which the teacher must choose. Empty if the guess is certain.
@@ -50,14 +49,14 @@ pub struct Selection {
 }
 
 impl Selection {
-    pub fn of(taken: Vec<usize>) -> Selection {
+    pub(super) fn of(taken: Vec<usize>) -> Selection {
         Selection { taken, ..Selection::default() }
     }
 }
 
 /// The heading of a column, and statistics about its cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Column {
+pub(super) struct Column {
     /// The index in the file, from 0.
     pub index: usize,
     /// Empty if there is none.
@@ -91,7 +90,7 @@ pub struct Column {
 
 impl Column {
     /// Computes the statistics of the column at `index`.
-    pub fn of(index: usize, heading: &str, rows: &[Row]) -> Column {
+    pub(super) fn of(index: usize, heading: &str, rows: &[Row]) -> Column {
         let cells: Vec<&Cell> = rows.iter().filter_map(|row| row.source.get(index)).collect();
         let words = HeadingWords::of(heading);
         let meaning = words.meaning();
@@ -131,19 +130,19 @@ impl Column {
     }
 
     /// Returns whether no cell has a word or an answer.
-    pub fn is_blank(&self) -> bool {
+    pub(crate) fn is_blank(&self) -> bool {
         self.plain_text_count + self.link_count + self.claim_count + self.other_url_count == 0
     }
 
     /// Returns whether this heading contains that of `other` and more, as "Student ID of your lab mate" contains
     /// "Student ID". This test works in any language.
-    pub fn extends_heading_of(&self, other: &Column) -> bool {
+    pub(crate) fn extends_heading_of(&self, other: &Column) -> bool {
         let (heading, other) = (self.heading.to_lowercase(), other.heading.to_lowercase());
         !other.is_empty() && heading != other && heading.contains(&other)
     }
 
     /// Returns the column's name for messages: its heading, with its number if the heading is missing or not unique.
-    pub fn label(&self, columns: &[Column]) -> String {
+    pub(crate) fn label(&self, columns: &[Column]) -> String {
         let short_heading = |column: &Column| shorten(column.heading.clone(), MAX_LABEL_CHARS);
         let heading = short_heading(self);
         let number = self.index + 1;
@@ -179,6 +178,6 @@ fn all_rows_share_link(rows: &[Row], column: usize) -> bool {
     rows_with_links.all(|row| row.source.get(column).and_then(Cell::run) == first_run)
 }
 
-pub fn indices<'a>(columns: impl IntoIterator<Item = &'a Column>) -> Vec<usize> {
+pub(crate) fn indices<'a>(columns: impl IntoIterator<Item = &'a Column>) -> Vec<usize> {
     columns.into_iter().map(|column| column.index).collect()
 }

@@ -4,7 +4,6 @@ use consensus_simulation::input::FileError;
 
 /// Why a table of submissions or a class list cannot be read. Lines are counted from 1.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum TableError {
     /// The file is too large, or is not text.
     #[error(transparent)]

@@ -5,7 +5,7 @@ use super::table::Table;
 use csv::{QuoteStyle, Terminator, WriterBuilder};
 
 /// The headings of the columns that the marks add to a table.
-pub const MARK_COLUMNS: [&str; 3] = ["Solved", "Why not", "Notes"];
+pub(crate) const MARK_COLUMNS: [&str; 3] = ["Solved", "Why not", "Notes"];
 
 /// The heading of an extra column for practice sets, which are scored by the number of right answers.
 const SCORE_COLUMN: &str = "Right answers";
@@ -42,7 +42,7 @@ pub fn to_csv(table: &Table, marks: &[Mark]) -> String {
 /// Returns CSV with these `headings` and `rows`, preceded by the columns of `table` other than its answers.
 ///
 /// A table with semicolons gets semicolons back, since its author's spreadsheet expects them; any other gets commas.
-pub fn csv(table: Option<&Table>, headings: &[&str], rows: &mut dyn Iterator<Item = Vec<String>>) -> String {
+pub(crate) fn csv(table: Option<&Table>, headings: &[&str], rows: &mut dyn Iterator<Item = Vec<String>>) -> String {
     let mut writer = WriterBuilder::new()
         .delimiter(if table.is_some_and(|table| table.separator == b';') { b';' } else { b',' })
         .quote_style(QuoteStyle::Always)
@@ -64,7 +64,7 @@ pub fn csv(table: Option<&Table>, headings: &[&str], rows: &mut dyn Iterator<Ite
 
 /// Puts an apostrophe wherever a spreadsheet could begin a formula in `cell`: at its start, and after each separator,
 /// because a spreadsheet in another locale splits the cell there. Moodle writes a lone `-` for "none", which stays.
-pub fn escape_formulas(cell: &str) -> String {
+pub(crate) fn escape_formulas(cell: &str) -> String {
     if cell.trim() == "-" {
         return cell.to_owned();
     }

@@ -2,7 +2,6 @@
 
 /// A reason to review a submission before awarding points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Flag {
     /// The student submitted text or a file, but no link to a recorded run.
     NoLink,

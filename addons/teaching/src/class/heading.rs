@@ -22,7 +22,7 @@ const MAX_YEAR: u64 = 9999;
 const MIN_CONVINCING_HEADINGS: usize = 2;
 
 /// Returns the index of the heading row, if there is one. Each row is given as its line number and its cells.
-pub fn find(numbered_rows: &[(usize, Vec<Cell>)]) -> Option<usize> {
+pub(super) fn find(numbered_rows: &[(usize, Vec<Cell>)]) -> Option<usize> {
     let rows: Vec<&[Cell]> = numbered_rows.iter().map(|(_, cells)| cells.as_slice()).collect();
     for (answer_row, cells) in rows.iter().enumerate() {
         if let Some(answer_column) = find_answer(cells) {

@@ -82,7 +82,7 @@ struct Preference {
 ///
 /// First discards the columns that describe other people, then picks the best of the rest, and finally checks whether
 /// an equally plausible column would give different marks.
-pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Selection {
+pub(super) fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Selection {
     let candidates = candidates(columns, rows, fits);
     let is_outranked = |candidate: &Candidate<'_>| {
         candidate.columns[0].meaning == Meaning::OtherPerson || candidates.iter().any(|other| other.outranks(candidate))

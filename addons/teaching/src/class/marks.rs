@@ -24,7 +24,6 @@ const SAMPLE_ROWS: usize = 200;
 /// The outcome for a student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Status {
     /// The answer is right.
     Met,
@@ -42,7 +41,7 @@ pub enum Status {
 
 impl Status {
     /// Returns the answer to "Is it solved?" for a table.
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Status::Met => "yes",
             Status::NotMet | Status::Missing => "no",
@@ -55,7 +54,6 @@ impl Status {
 
 /// The mark of a student.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mark {
     /// Whether the answer is right, wrong, missing or undecided.
     pub status: Status,
@@ -117,12 +115,12 @@ impl Mark {
     }
 
     /// Returns a mark without a grade, and with the `sentence` that says why.
-    pub fn ungraded(status: Status, sentence: impl Into<String>) -> Mark {
+    pub(crate) fn ungraded(status: Status, sentence: impl Into<String>) -> Mark {
         Mark { status, ..Mark::graded(Err(sentence.into())) }
     }
 
     /// Returns the mark for a grade. Without a grade it is inconclusive.
-    pub fn graded(grade: Result<Grade, String>) -> Mark {
+    pub(crate) fn graded(grade: Result<Grade, String>) -> Mark {
         let status = match &grade {
             Ok(grade) if grade.met => Status::Met,
             Ok(grade) if !grade.is_inconclusive() => Status::NotMet,
@@ -155,7 +153,7 @@ pub fn mark(challenge: &Challenge, row: &Row, mut claim: impl FnMut() -> Result<
 
 /// Marks a row as [`mark`] does, for any kind of homework. `judge` gets a link, or `None` for a claim without a link.
 /// It returns the mark, and whether the answer belongs to the homework.
-pub fn mark_row(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)) -> Mark {
+pub(crate) fn mark_row(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)) -> Mark {
     let mut mark = mark_answers(row, judge);
     if let Some(column) = row.unmarked_link_column.as_ref()
         && mark.status != Status::Met
@@ -220,7 +218,7 @@ impl MarkedLink {
 }
 
 /// Returns the mark of a link, and whether its run belongs to the challenge.
-pub fn mark_link(
+pub(crate) fn mark_link(
     challenge: &Challenge,
     link: &Found,
     claim: &mut dyn FnMut() -> Result<Grade, String>,
@@ -260,7 +258,7 @@ fn is_for_other_version(link: &Found, challenge: &Challenge, has_same_scenario: 
 }
 
 /// Returns the ID in the `challenge` query parameter of a link.
-pub fn named_challenge(link: &Found) -> Option<String> {
+pub(crate) fn named_challenge(link: &Found) -> Option<String> {
     link.query("challenge").filter(|id| is_id(id))
 }
 

@@ -6,7 +6,7 @@
 
 /// What a column contains, according to its heading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Meaning {
+pub(super) enum Meaning {
     /// The name of the student, or a part of it.
     Name,
     /// The number or the login of the student.
@@ -29,7 +29,7 @@ pub enum Meaning {
 
 impl Meaning {
     /// Returns whether the column is neither about the student nor the student's answer.
-    pub fn is_irrelevant(self) -> bool {
+    pub(crate) fn is_irrelevant(self) -> bool {
         matches!(self, Meaning::AnswerKey | Meaning::OtherPerson | Meaning::Unrelated)
     }
 }
@@ -80,11 +80,11 @@ const OTHER_COMMON: &str = "link url answer submission response solution online 
 const MAX_SHORT_HEADING_WORDS: usize = 4;
 
 /// The words of a heading, in lower case.
-pub struct HeadingWords(Vec<String>);
+pub(super) struct HeadingWords(Vec<String>);
 
 impl HeadingWords {
     /// Splits a heading into words, skipping any links in it.
-    pub fn of(heading: &str) -> HeadingWords {
+    pub(super) fn of(heading: &str) -> HeadingWords {
         // `student_id` and `StudentID` have two words each.
         let spaced = heading.replace("ID", " id").to_lowercase();
         let prose = spaced.split(' ').filter(|part| !part.contains("://") && !part.contains("#v"));
@@ -103,13 +103,13 @@ impl HeadingWords {
     }
 
     /// Returns whether the heading is a common one for a student's name, ID, e-mail address or group.
-    pub fn is_identity(&self) -> bool {
+    pub(crate) fn is_identity(&self) -> bool {
         self.consists_of(&[NAME, PERSON, ID, EMAIL, GROUP], &[QUALIFIERS])
     }
 
     /// Returns whether the heading asks for a name, a number or an address, and has no word that could make it another
     /// person's.
-    pub fn asks_only_for_identity(&self) -> bool {
+    pub(crate) fn asks_only_for_identity(&self) -> bool {
         self.main_clause().consists_of(&[NAME, PERSON, ID, EMAIL, GROUP], &[QUALIFIERS, REQUESTS, NUMBER])
     }
 
@@ -120,23 +120,23 @@ impl HeadingWords {
     }
 
     /// Returns whether this is a heading that many tables have.
-    pub fn is_common(&self) -> bool {
+    pub(crate) fn is_common(&self) -> bool {
         self.consists_of(&[NAME, PERSON, ID, EMAIL, GROUP, OTHER_COMMON], &[QUALIFIERS, REQUESTS])
     }
 
     /// Returns whether the heading is one under which a form numbers its responses, such as "ID" or "#".
-    pub fn may_be_counter(&self) -> bool {
+    pub(crate) fn may_be_counter(&self) -> bool {
         self.0.iter().all(|word| word == "id" || matches_keyword(NUMBER, word))
     }
 
     /// Returns whether the heading is that of comments, which may repeat the question, as in "Feedback - Paste your
     /// link".
-    pub fn mentions_comments(&self) -> bool {
+    pub(crate) fn mentions_comments(&self) -> bool {
         self.main_clause().has(COMMENT)
     }
 
     /// Classifies the heading. The first matching rule wins, so that "Partner's ID" is not taken for the student's ID.
-    pub fn meaning(&self) -> Meaning {
+    pub(crate) fn meaning(&self) -> Meaning {
         let words = self.main_clause();
 
         if words.describes_answer_key() {

@@ -6,7 +6,7 @@ use super::meaning::Meaning;
 
 /// Selects the columns with common headings such as "Name" or "Student ID". If none of them holds a name, as in an
 /// anonymous form, also selects the columns whose heading is a longer question about the name.
-pub fn find_with_heading(columns: &[Column]) -> Vec<usize> {
+pub(crate) fn find_with_heading(columns: &[Column]) -> Vec<usize> {
     let with_text = || columns.iter().filter(|column| column.label_count > 0 && !column.is_counter);
     let has_name = with_text().any(|column| column.has_identity_heading && column.meaning == Meaning::Name);
     let names = indices(
@@ -17,7 +17,7 @@ pub fn find_with_heading(columns: &[Column]) -> Vec<usize> {
 
 /// Selects the name columns of a table without a heading row. If there is a name to the left of the answers, text to
 /// their right is treated as a remark, unless it looks like an ID.
-pub fn find_without_heading(columns: &[Column], answers: &[usize]) -> Vec<usize> {
+pub(crate) fn find_without_heading(columns: &[Column], answers: &[usize]) -> Vec<usize> {
     // The first of the answer columns with the most links.
     let main_answer =
         answers.iter().rev().max_by_key(|index| columns[**index].link_count).map_or(usize::MAX, |index| *index);
@@ -37,7 +37,7 @@ pub fn find_without_heading(columns: &[Column], answers: &[usize]) -> Vec<usize>
 
 /// Selects the columns to use if the regular name columns are empty: any text that may name the student, or else the
 /// form's response counter, or else any text at all.
-pub fn fallback(columns: &[Column]) -> Vec<usize> {
+pub(super) fn fallback(columns: &[Column]) -> Vec<usize> {
     let with_text = || columns.iter().filter(|column| column.label_count > 0);
     let may_name_student = |column: &&Column| {
         // Text beside a link is a name only if each cell has it.

@@ -15,14 +15,14 @@ const SAMPLE_BYTES: usize = 64 << 10;
 const MAX_UNCLOSED_QUOTES: usize = 20;
 
 /// A row of the file. Rows without any letter or digit are skipped.
-pub struct Record {
+pub(super) struct Record {
     /// The line on which it begins, from 1.
     pub line: usize,
     pub cells: StringRecord,
 }
 
 /// The records of a table.
-pub struct Records {
+pub(super) struct Records {
     pub separator: u8,
     pub records: Vec<Record>,
     /// The lines on which a quote opens a cell and none closes it. Their quotes were read as text.
@@ -30,7 +30,7 @@ pub struct Records {
 }
 
 /// Parses CSV whose lines end in `\n`. Fails if it exceeds a size limit or has too many unclosed quotes.
-pub fn read(text: &str) -> Result<Records, TableError> {
+pub(super) fn read(text: &str) -> Result<Records, TableError> {
     let (declared, text) = declared_separator(text);
     let separator = declared.unwrap_or_else(|| likely_separator(text));
     if text.bytes().filter(|byte| *byte == separator).count() > bounds::SEPARATORS {

@@ -20,12 +20,12 @@ impl Table {
     }
 
     /// Returns the name of a column, for use in messages.
-    pub fn label(&self, column: usize) -> String {
+    pub(crate) fn label(&self, column: usize) -> String {
         self.file_columns.get(column).map(|column| column.label(&self.file_columns)).unwrap_or_default()
     }
 
     /// Lists the names of `columns` for a message, with `conjunction` before the last one.
-    pub fn labels(&self, columns: &[usize], conjunction: &str) -> String {
+    pub(crate) fn labels(&self, columns: &[usize], conjunction: &str) -> String {
         let mut labels: Vec<String> =
             columns.iter().take(MAX_LISTED_COLUMNS).map(|column| self.label(*column)).collect();
         if columns.len() > MAX_LISTED_COLUMNS {
@@ -36,7 +36,7 @@ impl Table {
     }
 
     /// Resolves user input to a column index. `text` is a column number, a heading, or a unique part of a heading.
-    pub fn column(&self, text: &str) -> Result<usize, InputError> {
+    pub(crate) fn column(&self, text: &str) -> Result<usize, InputError> {
         let found = self.matching_columns(&text.trim().to_lowercase());
         let message = match found[..] {
             [only] => return Ok(only),
@@ -87,7 +87,7 @@ impl Table {
 
     /// Guesses the ID column again, this time using the IDs recorded in the students' links, and makes the result
     /// final. Does nothing if the column has already been chosen.
-    pub fn find_ids(&mut self, fits: Fits<'_>) {
+    pub(crate) fn find_ids(&mut self, fits: Fits<'_>) {
         if self.is_id_column_provisional() {
             self.selections[Role::Id as usize] =
                 Selection { is_fixed: true, ..id_column::find(&self.file_columns, &self.rows, fits) };
@@ -96,7 +96,7 @@ impl Table {
     }
 
     /// Returns whether the ID column is still a provisional guess, made without looking at the links.
-    pub fn is_id_column_provisional(&self) -> bool {
+    pub(crate) fn is_id_column_provisional(&self) -> bool {
         !self.selection(Role::Id).is_fixed
     }
 

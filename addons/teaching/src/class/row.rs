@@ -8,14 +8,13 @@ use consensus_simulation::scenario::link::Found;
 use std::sync::Arc;
 
 /// A name, or a line that a notice quotes, is cut off after this many characters.
-pub const MAX_SHOWN_CHARS: usize = 100;
+pub(crate) const MAX_SHOWN_CHARS: usize = 100;
 
 /// What forms write in place of the name or the address of a person who has not signed in.
 const ANONYMOUS: &[&str] = &["anonymous", "anonym", "anonyme", "anónimo", "anonimo", "anônimo", "anoniem", "匿名"];
 
 /// A student's row.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// The line of the file on which the row begins, from 1.
     pub line: usize,
@@ -56,7 +55,7 @@ impl Row {
     }
 
     /// Returns whether the student has handed in anything, even a text without a link, or a link in another column.
-    pub fn has_submission(&self) -> bool {
+    pub(crate) fn has_submission(&self) -> bool {
         !self.answers.is_empty() || self.has_text || self.unmarked_link_column.is_some()
     }
 
@@ -110,7 +109,7 @@ impl Row {
 }
 
 /// Returns the number, login or e-mail address in a text such as "Ada Lovelace (s123)", if it has exactly one.
-pub fn id_within(text: &str) -> Option<&str> {
+pub(crate) fn id_within(text: &str) -> Option<&str> {
     // Do not mistake a group of digits in "12 345 678" or "1 May 2026, 10:23" for an ID.
     if !text.contains(char::is_alphabetic) || is_time(text) {
         return None;
@@ -126,7 +125,7 @@ fn same_link(one: &Answer, other: &Answer) -> bool {
 }
 
 /// Truncates `text` to `max_chars` characters, and appends an ellipsis if it was longer.
-pub fn shorten(text: String, max_chars: usize) -> String {
+pub(crate) fn shorten(text: String, max_chars: usize) -> String {
     text.char_indices().nth(max_chars).map(|(end, _)| format!("{}…", &text[..end])).unwrap_or(text)
 }
 

@@ -6,7 +6,7 @@ use std::ops::Range;
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// The location of one CSV record.
-pub struct Record {
+pub(crate) struct Record {
     /// The one-based number of the line on which the record starts.
     pub line: usize,
     /// The byte range of each cell, including its quotes.
@@ -15,12 +15,12 @@ pub struct Record {
 
 impl Record {
     /// Returns a cell without the quotes and spaces around it.
-    pub fn cell<'a>(&self, text: &'a str, column: usize) -> &'a str {
+    pub(crate) fn cell<'a>(&self, text: &'a str, column: usize) -> &'a str {
         text[self.cells[column].clone()].trim_matches(['"', ' '])
     }
 
     /// Returns the exact content of a cell, with its quoting undone.
-    pub fn content(&self, text: &str, column: usize) -> String {
+    pub(crate) fn content(&self, text: &str, column: usize) -> String {
         let raw = &text[self.cells[column].clone()];
         match raw.strip_prefix('"') {
             Some(rest) => rest.strip_suffix('"').unwrap_or(rest).replace("\"\"", "\""),
@@ -30,7 +30,7 @@ impl Record {
 }
 
 /// Returns the non-empty records of a CSV text.
-pub fn records(text: &str, separator: u8) -> Vec<Record> {
+pub(crate) fn records(text: &str, separator: u8) -> Vec<Record> {
     let mut reader = ReaderBuilder::new().delimiter(separator).build();
     let mut unused_content = vec![0; text.len() + 1];
     let mut offset = text.len() - text.trim_start_matches(BYTE_ORDER_MARK).len();

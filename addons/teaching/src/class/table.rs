@@ -34,7 +34,6 @@ const MAX_SKIPPED_NOTICES: usize = 10;
 
 /// The submissions of a class.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Table {
     /// The headings of the columns, except those that hold only answers.
     pub columns: Vec<String>,
@@ -70,7 +69,7 @@ impl Table {
     }
 
     /// Reads a file as [`Table::read`] does, but its students need not have handed in anything.
-    pub fn read_class_list(bytes: &[u8]) -> Result<Table, TableError> {
+    pub(crate) fn read_class_list(bytes: &[u8]) -> Result<Table, TableError> {
         input::check_size(bytes.len() as u64, bounds::BYTES)?;
         let (text, guessed_encoding) = input::decode(bytes)?;
         let mut table = Table::parse(&text)?;
@@ -83,7 +82,7 @@ impl Table {
     }
 
     /// Reads the text of a table, which may have no submissions.
-    pub(super) fn parse(text: &str) -> Result<Table, TableError> {
+    fn parse(text: &str) -> Result<Table, TableError> {
         let text = input::text(text.as_bytes())?;
         reject_other_formats(&text)?;
         let records::Records { separator, records, unclosed } = records::read(&text)?;
@@ -133,12 +132,12 @@ impl Table {
     }
 
     /// Returns the character between two cells of the file.
-    pub fn separator(&self) -> u8 {
+    pub(crate) fn separator(&self) -> u8 {
         self.separator
     }
 
     /// Returns whether the heading of a column says that it holds a name, an ID or an address of a student.
-    pub fn identifies(&self, column: usize) -> bool {
+    pub(crate) fn identifies(&self, column: usize) -> bool {
         self.identifying.get(column) == Some(&true)
     }
 

@@ -7,7 +7,7 @@ use super::CLAIM;
 use consensus_simulation::scenario::link;
 
 /// Moves each wrapped link onto its first line, and inserts empty lines so that later line numbers do not change.
-pub fn join(text: &str) -> String {
+pub(super) fn join(text: &str) -> String {
     let text = join_lines(text, continues_url);
     let text = join_runs(&text);
     join_lines(&text, continues_claim)

@@ -13,7 +13,6 @@ use thiserror::Error;
 
 /// A location at which a referenced file may exist.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct FileLocation {
     /// Whether `path` is relative to the playground's site. Otherwise it is relative to the collection's folder.
     pub shipped: bool,
@@ -25,7 +24,6 @@ pub type Find<'a> = &'a dyn Fn(&FileLocation) -> Result<Option<String>, String>;
 
 /// Why a file reference in a collection cannot be resolved.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum LookupError {
     /// The [`Find`] callback failed.
     #[error("{message}")]
@@ -43,7 +41,6 @@ pub enum LookupError {
 
 /// A reference by name from a collection to the file of an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Name {
     pub part: Part,
     pub name: String,
@@ -51,7 +48,6 @@ pub struct Name {
 
 /// The validated file that a [`Name`] refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Found {
     pub location: FileLocation,
     /// The JSON that can replace the name in the collection.
@@ -160,7 +156,6 @@ pub fn names(collection: &Value) -> Vec<Name> {
 
 /// What [`gather`] does with the name of a shipped file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Shipped {
     /// Leaves the name in the collection.
     Keep,

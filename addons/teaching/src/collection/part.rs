@@ -10,7 +10,6 @@ use thiserror::Error;
 
 /// Why a file is not a valid item of a collection.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum ItemError {
     /// The file is not valid JSON.
     #[error(transparent)]
@@ -31,7 +30,6 @@ pub enum ItemError {
 
 /// A kind of item in a collection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Part {
     Lesson,
     Scenario,
@@ -68,7 +66,7 @@ impl Part {
     }
 
     /// Returns the singular noun for this kind, for use in messages.
-    pub fn noun(self) -> &'static str {
+    pub(crate) fn noun(self) -> &'static str {
         match self {
             Part::Lesson => "lesson",
             Part::Scenario => "scenario",
@@ -119,7 +117,7 @@ impl Part {
     }
 
     /// Returns mutable references to the same items as [`Part::items`].
-    pub fn items_mut(self, collection: &mut Value) -> Vec<&mut Value> {
+    pub(crate) fn items_mut(self, collection: &mut Value) -> Vec<&mut Value> {
         let listed = collection.get_mut(self.field()).and_then(Value::as_array_mut).into_iter().flatten();
         match self.field_in_group() {
             Some(field) => listed.filter_map(|group| group.get_mut(field)?.as_array_mut()).flatten().collect(),

@@ -9,7 +9,6 @@ use thiserror::Error;
 
 /// Why a lecturer's homework file cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum SourceError {
     /// The file is too large.
     #[error(transparent)]
@@ -30,7 +29,6 @@ pub enum SourceError {
 
 /// Why the students' copy of a homework file cannot be built.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum HandoutError {
     /// The reference solution of the challenge `id` cannot be played.
     #[error("{id}: {cause}")]
@@ -43,7 +41,6 @@ pub enum HandoutError {
 /// A student ID is too long, or has no letter or digit.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", words::bad_id(*.max_chars))]
-#[non_exhaustive]
 pub struct StudentIdError {
     /// The maximum length of an ID.
     pub max_chars: usize,

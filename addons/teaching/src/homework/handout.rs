@@ -81,7 +81,7 @@ impl Handout {
     }
 
     /// Returns whether students get different runs, so that a class list has an effect.
-    pub fn has_instances(&self) -> bool {
+    pub(crate) fn has_instances(&self) -> bool {
         self.entries.iter().any(|entry| entry.seed_count() > 0)
     }
 

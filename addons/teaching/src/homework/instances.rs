@@ -64,7 +64,7 @@ impl Instances {
     }
 
     /// Returns why all students get the author's run, if they do.
-    pub fn shared(&self) -> Option<&'static str> {
+    pub(crate) fn shared(&self) -> Option<&'static str> {
         self.shared
     }
 
@@ -115,7 +115,7 @@ impl Instances {
 
     /// Returns whether the student could have been given `seed` under some version of the author's solution. That
     /// excludes seeds on which the challenge is solved by just waiting.
-    pub fn could_be(&self, student: &Student, seed: u64) -> bool {
+    pub(crate) fn could_be(&self, student: &Student, seed: u64) -> bool {
         self.candidate_seeds(self.index_of(student)).any(|candidate| candidate == seed)
             && !is_solved_by_waiting(&self.challenge.with_seed(seed))
     }

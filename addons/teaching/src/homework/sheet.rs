@@ -12,7 +12,6 @@ use std::rc::Rc;
 
 /// One student's answers to a practice set.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sheet {
     pub set: Rc<PracticeSet>,
     /// `None` until the student has entered an ID.
@@ -77,7 +76,7 @@ impl Sheet {
     }
 
     /// Returns a copy of the sheet with the correct answers filled in.
-    pub fn solved(&self) -> Sheet {
+    pub(crate) fn solved(&self) -> Sheet {
         let bitmask = |question: Question| question.answer.iter().map(|choice| 1 << choice).sum();
         Sheet {
             answers: (0..self.answers.len()).map(|index| self.question(index).map(bitmask)).collect(),

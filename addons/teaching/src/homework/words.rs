@@ -6,7 +6,6 @@
 
 // Shown to students.
 pub const HOMEWORK: &str = "Homework";
-pub const ID: &str = "Your student ID";
 pub const PERSONAL: &str = "This homework is personal.";
 pub const ID_NOTE: &str = "The link that you hand in counts only for this ID.";
 pub(super) const LISTED_ID: &str = "student ID";
@@ -26,14 +25,11 @@ pub const NONE_OF_THEM: &str = "None of them";
 pub const PREVIOUS: &str = "Previous question";
 
 // Shown to the lecturer who prepares a handout.
-pub const PREPARE: &str = "Make homework";
-pub const CHOOSE: &str = "Open your file";
 pub const STUDENTS_COPY: &str = "This is the students’ copy. It can mark their runs, but only your own file judges a claim that a challenge is impossible.";
 pub const SET_NOTE: &str = "Give students this link. Each of them gets different questions.";
 pub const FINDING: &str = "Replaying your solution on each instance …";
 pub const READY: &str = "Ready to hand out";
 pub const NO_HANDOUT: &str = "This file makes no students’ copy.";
-pub const MARK: &str = "Open your students’ links";
 pub const KEEP_HINTS: &str = "Keep the hints";
 
 // The class list, and embedding homework in a web page.
@@ -44,25 +40,26 @@ pub const EMBED_NOTE: &str = "HTML for your course page, with the students’ co
 pub const EMBED_FOLDER: &str = "Put the playground’s site beside that page, into a folder “playground”.";
 
 // Errors and notices about the lecturer's files.
-pub const NO_STUDENTS: &str = "the file has no student IDs; put one on each line, or name their column";
-pub const PROGRESS: &str = "the file is saved progress, which only the page reads";
-pub const LESSONS_STAY: &str = "Lessons are not marked, so they keep their answers and the solutions of their tasks.";
+pub(crate) const NO_STUDENTS: &str = "the file has no student IDs; put one on each line, or name their column";
+pub(crate) const PROGRESS: &str = "the file is saved progress, which only the page reads";
+pub(crate) const LESSONS_STAY: &str =
+    "Lessons are not marked, so they keep their answers and the solutions of their tasks.";
 pub const CAN_BE_COMPUTED: &str =
     "A determined student can compute the answers with a full playground, so give these marks a modest weight.";
 
 // Notices that are appended to the title of a challenge.
-pub const ALREADY_A_HANDOUT: &str = "is a students’ copy already, and stays as it is.";
-pub const NOT_PERSONAL: &str = "is the same for all students, and a link does not show who made it. To change that, give each student a run of their own in its editor, or add \"personal\": true to its file.";
-pub const NAMES_VARIANT: &str = "names its broken variant in its id, title or task, which students can read.";
-pub const CLAIMS: &str =
+pub(crate) const ALREADY_A_HANDOUT: &str = "is a students’ copy already, and stays as it is.";
+pub(crate) const NOT_PERSONAL: &str = "is the same for all students, and a link does not show who made it. To change that, give each student a run of their own in its editor, or add \"personal\": true to its file.";
+pub(crate) const NAMES_VARIANT: &str = "names its broken variant in its id, title or task, which students can read.";
+pub(crate) const CLAIMS: &str =
     "is impossible, which only your own file knows. Mark the links: a SCORM package cannot pass a claim.";
 
 // The causes that are passed to `shared`.
-pub const SEED_CHANGES_NOTHING: &str = "the seed does not change what a student has to do";
-pub const TOO_FEW_SEEDS: &str = "your solution works for too few other seeds";
+pub(crate) const SEED_CHANGES_NOTHING: &str = "the seed does not change what a student has to do";
+pub(crate) const TOO_FEW_SEEDS: &str = "your solution works for too few other seeds";
 
 /// Explains why all students get the same run.
-pub fn shared(cause: &str) -> String {
+pub(crate) fn shared(cause: &str) -> String {
     format!(
         "cannot be made personal: {cause}. All students get the same run. Each link carries its student’s ID, so a copied \
          link is noticed, but copied moves are not."
@@ -71,7 +68,7 @@ pub fn shared(cause: &str) -> String {
 
 /// Reports the number of instances, how many fall back to the author's seed, and whether the solution was `replayed` on
 /// them.
-pub fn instances(with_own_seed: usize, total: usize, replayed: bool) -> String {
+pub(crate) fn instances(with_own_seed: usize, total: usize, replayed: bool) -> String {
     let mut text = format!("has {total} instances");
     if replayed {
         text += ", and your solution meets each of them";
@@ -116,12 +113,12 @@ pub fn found(found: usize, total: usize) -> String {
 }
 
 /// Reports that the author's solution does not solve the challenge `id`.
-pub fn unsolved(id: &str, reason: &str) -> String {
+pub(crate) fn unsolved(id: &str, reason: &str) -> String {
     format!("{id}: the reference solution is not met: {reason}")
 }
 
 /// States the rules for a valid student ID.
-pub fn bad_id(max_chars: usize) -> String {
+pub(crate) fn bad_id(max_chars: usize) -> String {
     format!("A student ID has at least one letter or digit, and at most {max_chars} characters.")
 }
 
@@ -162,7 +159,7 @@ pub const ADDRESS_NOTE: &str =
 pub const ID_FIELD: &str = "Ask students for this ID (if empty: their e-mail address, which Moodle’s tables have)";
 pub const CHANGED: &str = "This task has changed since you solved it. Solve it again, and hand in the new link.";
 pub const CHANGED_SINCE: &str = "Changed: solve it again";
-pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
+const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
 
 /// States the pass mark of a practice set with `total` questions.
 pub fn pass_mark(title: &str, pass: usize, total: usize) -> String {

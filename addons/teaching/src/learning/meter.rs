@@ -8,7 +8,6 @@ use consensus_simulation::scenario::condition::Time;
 
 /// The label and the progress bar for one timed part of a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Meter {
     pub text: String,
     /// The time achieved and the time required, in microseconds. `None` for a time window without an end.

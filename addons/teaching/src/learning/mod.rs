@@ -9,7 +9,7 @@
 
 mod announcements;
 pub mod course;
-pub mod dead_end;
+pub(crate) mod dead_end;
 pub mod help;
 pub mod meter;
 pub mod rejection;

@@ -7,7 +7,6 @@ use consensus_simulation::simulation::World;
 
 /// All right answers to a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RightAnswer {
     /// Never empty. If the question asks for a moment of the run, only the earliest correct one is listed.
     pub answers: Vec<Answer>,

@@ -16,13 +16,8 @@ const US_PER_SECOND: u64 = 1_000_000;
 pub const NOTE: &str = "In each lesson you predict what happens, watch it, and try it yourself.";
 pub const LOADING: &str = "One moment …";
 pub const CHALLENGES: &str = "Challenges";
-pub const BACK: &str = "Back to the run";
 pub const OPEN_FILE: &str = "Open a file";
-pub const SAVE: &str = "Take your progress with you";
 pub const DONE: &str = "done";
-pub const NO_CHALLENGE: &str = "None of these links belongs to a challenge that is open here";
-pub const YES: &str = "yes";
-pub const NO: &str = "no";
 pub const NOT_IN_COLLECTION: &str =
     "This lesson or challenge is not in the collection. If you have its file, open it under “Lessons”.";
 pub const NOT_READ: &str = "This file holds neither lessons nor your progress";
@@ -30,11 +25,6 @@ pub const NOT_READ: &str = "This file holds neither lessons nor your progress";
 pub fn title(lessons: usize) -> String {
     let noun = if lessons == 1 { "lesson" } else { "lessons" };
     format!("{} {noun}, about five minutes each", upper(&number(lessons)))
-}
-
-/// Reports how many students have solved a challenge.
-pub fn marks(solved: usize, total: usize) -> String {
-    format!("{solved} of {total} have solved it.")
 }
 
 /// Returns the label of the button that opens the next lesson.
@@ -125,12 +115,12 @@ pub const SOLUTION_NOTE: &str = "Click a step to see the run just after it.";
 pub const NOT_SOLVED_BY_WATCHING: &str = "Watching it does not count as solving the challenge.";
 pub const TRY_YOURSELF: &str = "Now try it yourself";
 pub const IMPOSSIBLE: &str = "It cannot be done.";
-pub const PRESS_PLAY: &str = "Press Play to let time pass.";
+pub(crate) const PRESS_PLAY: &str = "Press Play to let time pass.";
 pub const DEAD_END: &str = "This attempt is over.";
 pub const TRY_AGAIN: &str = "Try again";
-pub const NO_MESSAGE_LEFT: &str = "No message is left to deliver.";
-pub const NO_MOVE_LEFT: &str = "All interventions are used up.";
-pub const RUN_ENDED: &str = "The run has ended before the goal was reached.";
+pub(crate) const NO_MESSAGE_LEFT: &str = "No message is left to deliver.";
+pub(crate) const NO_MOVE_LEFT: &str = "All interventions are used up.";
+pub(crate) const RUN_ENDED: &str = "The run has ended before the goal was reached.";
 pub const GO_BACK: &str = "Go back to where I can still win";
 pub const WHY: &str = "Why can it not be done?";
 pub const WHY_NOTE: &str = "Write your reason in a sentence. Afterwards you can compare it with the author’s.";
@@ -156,9 +146,9 @@ pub const FOREIGN_RUN: &str =
     "This run comes from a link, and is not saved as your own. Start again to solve it yourself.";
 pub const OPEN_SOLVED: &str = "Open your solved run to hand it in";
 pub const SOLVED: &str = "Solved.";
-pub const WHICH_RULE: &str = "Which rule is missing?";
-pub const THIS_RULE: &str = "Yes, this version skips that rule.";
-pub const ANOTHER_RULE: &str = "No, this version follows that rule. Which one does it skip?";
+pub(crate) const WHICH_RULE: &str = "Which rule is missing?";
+pub(crate) const THIS_RULE: &str = "Yes, this version skips that rule.";
+pub(crate) const ANOTHER_RULE: &str = "No, this version follows that rule. Which one does it skip?";
 pub const RESTORE: &str = "See the same steps with the rule";
 pub const SEE: &str = "See the moment";
 
@@ -286,9 +276,4 @@ pub fn retry_lesson(title: &str) -> String {
 
 pub fn next_challenge(title: &str) -> String {
     format!("Next challenge: {title}")
-}
-
-/// Describes the cluster that the model checker examines, for screens that do not show it.
-pub fn checked(protocol: &str, nodes: u8) -> String {
-    format!("{protocol} on {nodes} nodes, as set up under Play.")
 }

@@ -6,7 +6,6 @@ use thiserror::Error;
 
 /// Why no assignment can be selected from a homework file.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum AssignmentError {
     /// The file has no challenge and no practice set.
     #[error("{}", words::NOTHING_TO_MARK)]
@@ -18,7 +17,6 @@ pub enum AssignmentError {
 
 /// Why a submission cannot be graded.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum GradeError {
     /// The submitted file is not a valid run.
     #[error(transparent)]

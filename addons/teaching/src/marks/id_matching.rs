@@ -5,7 +5,7 @@ use crate::homework::id_key;
 
 /// How closely an entered ID matches a cell, ordered from the weakest match to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Closeness {
+pub(crate) enum Closeness {
     /// The student entered `ali@example.org`, and the cell is `ali`.
     Login,
     /// They differ in accents, or one of them leaves out punctuation.
@@ -17,13 +17,13 @@ pub enum Closeness {
 }
 
 /// Returns the normalized lookup keys of `text`. Two texts can match only if they share a key.
-pub fn keys(text: &str) -> Vec<String> {
+pub(crate) fn keys(text: &str) -> Vec<String> {
     let candidates = id_candidates(text).flat_map(|candidate| [Some(candidate), login(candidate)]).flatten();
     candidates.map(id_key).filter(|key| !key.is_empty()).collect()
 }
 
 /// Returns how closely the `entered` ID matches a cell, or `None` if they identify different people.
-pub fn closeness(entered: &str, cell: &str) -> Option<Closeness> {
+pub(crate) fn closeness(entered: &str, cell: &str) -> Option<Closeness> {
     id_candidates(cell).filter_map(|listed| closeness_to_id(entered, listed)).max()
 }
 
@@ -43,19 +43,19 @@ fn closeness_to_id(entered: &str, listed: &str) -> Option<Closeness> {
 
 /// Returns whether two spellings can be the same ID. Unlike [`same_id`], this tolerates the omitted punctuation of a
 /// typed ID: `mali` matches `m.ali`.
-pub fn ids_match(left: &str, right: &str) -> bool {
+pub(crate) fn ids_match(left: &str, right: &str) -> bool {
     compare(left, right).is_some()
 }
 
 /// Returns whether two cells have the same ID for certain: they differ at most in case and accents.
-pub fn same_id(left: &str, right: &str) -> bool {
+pub(crate) fn same_id(left: &str, right: &str) -> bool {
     let punctuation =
         |id: &str| (separator_offsets(id), id.replace(|character: char| !character.is_ascii_punctuation(), ""));
     ids_match(left, right) && punctuation(left) == punctuation(right)
 }
 
 /// Returns whether two names could belong to the same person, as "Mira O." and "Okafor, Mira" could.
-pub fn same_name(left: &str, right: &str) -> bool {
+pub(crate) fn same_name(left: &str, right: &str) -> bool {
     let words =
         |name: &str| -> Vec<String> { name.split([' ', ',']).map(id_key).filter(|word| !word.is_empty()).collect() };
     let left = words(left);
@@ -73,7 +73,7 @@ fn abbreviates(short: &[String], full: &[String]) -> bool {
 
 /// Returns whether the `entered` ID consists of words from a row's `name`, in any order. Ignores words of the name that
 /// contain digits or equal the row's `id`.
-pub fn is_in_name(entered: &str, name: &str, id: &str) -> bool {
+pub(crate) fn is_in_name(entered: &str, name: &str, id: &str) -> bool {
     let is_word = |key: &String| *key != id_key(id) && !key.contains(|character: char| character.is_ascii_digit());
     let name_words: Vec<String> = name.split([' ', ',']).map(id_key).filter(is_word).collect();
     let mut entered_words = entered.split([' ', ',', '.', '_']).map(id_key).filter(|word| !word.is_empty());

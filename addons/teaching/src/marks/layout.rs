@@ -52,7 +52,7 @@ pub(super) struct TimeColumns {
 
 impl Layout {
     /// Returns the layout of a table, or `None` if it has no column for grades.
-    pub fn find(headings: &[&str], rows: &[Vec<&str>]) -> Option<Layout> {
+    pub(super) fn find(headings: &[&str], rows: &[Vec<&str>]) -> Option<Layout> {
         let is_student_row = |row: &&Vec<&str>| {
             row.len() == headings.len() && row.iter().filter(|cell| !cell.is_empty()).count() >= MIN_FILLED_CELLS
         };
@@ -72,14 +72,14 @@ impl Layout {
     }
 
     /// Returns the layout with indexes into [`Table::columns`], which can lack some columns of the file.
-    pub fn of_table(table: &Table) -> Option<Layout> {
+    pub(crate) fn of_table(table: &Table) -> Option<Layout> {
         let headings: Vec<&str> = table.columns.iter().map(String::as_str).collect();
         let rows: Vec<Vec<&str>> =
             table.rows.iter().map(|row| row.cells.iter().map(String::as_str).collect()).collect();
         Layout::find(&headings, &rows)
     }
 
-    pub fn is_quiz(&self) -> bool {
+    pub(crate) fn is_quiz(&self) -> bool {
         matches!(self.maximum, Maximum::Quiz(_))
     }
 

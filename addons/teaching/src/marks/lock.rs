@@ -17,7 +17,7 @@ pub(super) enum Lock {
 
 impl Lock {
     /// Parses a cell. Returns `None` if it is not a known word for "yes" or "no".
-    pub fn read(can_be_changed: &str) -> Option<Lock> {
+    pub(super) fn read(can_be_changed: &str) -> Option<Lock> {
         let answer = can_be_changed.trim().to_lowercase();
         if YES.split(' ').any(|word| word == answer) {
             Some(Lock::Unlocked)

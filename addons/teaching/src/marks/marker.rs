@@ -15,13 +15,13 @@ pub type JudgeClaim<'a> = &'a mut dyn FnMut() -> Result<Grade, String>;
 
 /// Marks the answers to one assignment.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Marker {
+pub(super) struct Marker {
     assignment: Assignment,
     instances: Option<Instances>,
 }
 
 impl Marker {
-    pub fn new(assignment: &Assignment) -> Marker {
+    pub(super) fn new(assignment: &Assignment) -> Marker {
         Marker { assignment: assignment.clone(), instances: assignment.challenge().and_then(Instances::of) }
     }
 
@@ -29,7 +29,7 @@ impl Marker {
     /// an ID belongs to the submitter.
     ///
     /// Returns the mark, and whether the link was made for this assignment and this student.
-    pub fn mark(
+    pub(crate) fn mark(
         &self,
         link: Option<&Found>,
         is_submitter: &dyn Fn(&Student) -> bool,

@@ -70,7 +70,6 @@ const SAMPLE_LINKS: usize = 200;
 ///
 /// An assignment is identified by its index in `challenges`. The index `challenges.len()` means the practice set.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Class {
     /// The submissions, one per row.
     pub table: Table,

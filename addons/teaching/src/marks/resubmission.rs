@@ -26,7 +26,7 @@ impl Resubmission {
     ///
     /// Falls back to the status if the times are unreadable, ambiguous or equal. Moodle compares seconds, but exports only
     /// minutes.
-    pub fn of(times: Option<[&str; 2]>, notation: Notation, status: &str) -> Resubmission {
+    pub(super) fn of(times: Option<[&str; 2]>, notation: Notation, status: &str) -> Resubmission {
         match times.and_then(|[submitted, graded]| notation.compare(submitted, graded)) {
             Some(Ordering::Greater) => Resubmission::Confirmed,
             Some(Ordering::Less) => Resubmission::RuledOut,

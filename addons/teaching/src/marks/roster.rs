@@ -33,7 +33,7 @@ const MIN_ID_DIGITS: usize = 4;
 
 /// An index from student IDs to the rows of a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Roster {
+pub(super) struct Roster {
     /// The cells of the ID column, one per row.
     primary: IdIndex,
     /// The cells of all columns that identify the student.
@@ -84,7 +84,7 @@ impl IdIndex {
 }
 
 impl Roster {
-    pub fn of(table: &Table) -> Roster {
+    pub(super) fn of(table: &Table) -> Roster {
         let mut primary = IdIndex::default();
         let mut alternative = IdIndex::default();
         for (index, (row, ids)) in rows_with_ids(table).enumerate() {
@@ -99,13 +99,13 @@ impl Roster {
     }
 
     /// Returns the ID of a row. It can be empty.
-    pub fn id(&self, row: usize) -> &str {
+    pub(super) fn id(&self, row: usize) -> &str {
         &self.primary.cells[row].id
     }
 
     /// Returns the indexes of the student's rows. Among similar IDs, such as `mali` and `m.ali`, the closest spelling
     /// wins. Returns no rows if different IDs are equally close.
-    pub fn rows_of(&self, student: &Student) -> Vec<usize> {
+    pub(crate) fn rows_of(&self, student: &Student) -> Vec<usize> {
         let mut matches = self.primary.find_matches(student);
         let Some(best) = matches.iter().map(|(quality, _)| *quality).max() else {
             return self.rows_by_other_id(student);
@@ -117,7 +117,7 @@ impl Roster {
     }
 
     /// Returns whether nothing in the ID column matches the student's ID.
-    pub fn lacks(&self, student: &Student) -> bool {
+    pub(super) fn lacks(&self, student: &Student) -> bool {
         self.primary.find_matches(student).is_empty()
     }
 
@@ -136,7 +136,7 @@ impl Roster {
 /// Rows belong to one student if they have the same e-mail address, or else the same name and IDs. Rows without an ID
 /// are never merged, because two students can share a name. An address under an unknown heading is ignored, because it
 /// could be a tutor's.
-pub fn best_status_per_student(table: &Table, marks: &[Mark]) -> Vec<Status> {
+pub(crate) fn best_status_per_student(table: &Table, marks: &[Mark]) -> Vec<Status> {
     let mut attempts: IndexMap<String, Vec<usize>> = IndexMap::new();
     for (index, (row, ids)) in rows_with_ids(table).enumerate().take(marks.len()) {
         let key = match ids.iter().find(|id| id.contains('@')) {

@@ -51,17 +51,17 @@ pub(super) struct RowStatus {
 
 impl RowStatus {
     /// Returns the state as the table writes it.
-    pub fn state_text(&self) -> &str {
+    pub(crate) fn state_text(&self) -> &str {
         parts(&self.text).next().unwrap_or_default()
     }
 
     /// Returns the part that reports a late submission.
-    pub fn lateness(&self) -> Option<&str> {
+    pub(crate) fn lateness(&self) -> Option<&str> {
         lateness(&self.text)
     }
 
     /// Returns the part that reports an extension. In other languages than English, this is the note with a date.
-    pub fn extension(&self) -> Option<&str> {
+    pub(crate) fn extension(&self) -> Option<&str> {
         let by_keyword = parts(&self.text).find(|part| contains_keyword(part, "extension"));
         by_keyword.or_else(|| parts(&self.text).skip(1).find(|note| has_date(note) && !says_late(note)))
     }

@@ -63,18 +63,18 @@ fn local_time(year: &str, month: u32, day: u32, minute: u32) -> Option<Time> {
 
 /// The earliest and the latest minute that a timestamp can mean.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Span {
+pub(super) struct Span {
     pub earliest: Time,
     pub latest: Time,
 }
 
 /// The two interpretations of a date such as 3/4/2026: day first, then month first. An invalid interpretation is
 /// `None`. Both are equal if the format is unambiguous.
-pub type Readings = [Option<Span>; 2];
+pub(super) type Readings = [Option<Span>; 2];
 
 /// What the timestamps of one table show about the way in which all of them are written.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Notation {
+pub(super) struct Notation {
     /// Whether some hour is 0 or above 12, without "am" or "pm".
     has_24_hours: bool,
     /// Whether some date is valid only with the day first, as 13/4/2026 is.
@@ -85,10 +85,10 @@ pub struct Notation {
 
 impl Notation {
     /// The notation of a time that the lecturer types.
-    pub const TYPED: Notation = Notation { has_24_hours: true, has_day_first: false, has_month_first: false };
+    pub(crate) const TYPED: Notation = Notation { has_24_hours: true, has_day_first: false, has_month_first: false };
 
     /// Infers the notation from the timestamps of a table.
-    pub fn of<'a>(texts: impl Iterator<Item = &'a str>) -> Notation {
+    pub(super) fn of<'a>(texts: impl Iterator<Item = &'a str>) -> Notation {
         let mut notation = Notation::default();
         for tokens in texts.map(Tokens::of) {
             notation.has_24_hours |= tokens.shows_24_hours();
@@ -100,7 +100,7 @@ impl Notation {
     }
 
     /// Parses a timestamp. A date without a time can mean any minute of that day.
-    pub fn read(self, text: &str) -> Readings {
+    pub(super) fn read(self, text: &str) -> Readings {
         let [day_first, month_first] = Tokens::of(text).read(self.has_24_hours).unwrap_or_default();
         match (self.has_day_first, self.has_month_first) {
             (true, false) => [day_first, None],
@@ -111,7 +111,7 @@ impl Notation {
 
     /// Compares two timestamps. Returns `None` if the result is uncertain because of an unknown word, a missing time of
     /// day, a missing "am" or "pm", different time zones, or the order of day and month.
-    pub fn compare(self, left: &str, right: &str) -> Option<Ordering> {
+    pub(super) fn compare(self, left: &str, right: &str) -> Option<Ordering> {
         if zone(left) != zone(right) {
             return None;
         }
@@ -124,12 +124,12 @@ impl Notation {
 }
 
 /// Returns the time zone as written in `text`, or an empty string if there is none.
-pub fn zone(text: &str) -> String {
+pub(crate) fn zone(text: &str) -> String {
     Tokens::of(text).suffix().zone
 }
 
 /// Returns whether a text has the shape of a date, even if its language or calendar is unknown.
-pub fn looks_like_time(text: &str) -> bool {
+pub(crate) fn looks_like_time(text: &str) -> bool {
     let tokens = Tokens::of(text);
     let has_year = tokens.date.iter().any(|number| number.digits.chars().count() == 4);
     let has_shape = has_year && (2..=3).contains(&tokens.date.len()) && !tokens.clock.is_empty();

@@ -15,7 +15,7 @@ pub const TITLE: &str = "Mark a class";
 pub const MOODLE: &str = "In Moodle, let students hand in their link as “Online text”, and switch on “Offline grading worksheet”. Open that worksheet here, or the responses of a quiz. You get the file back with points.";
 pub const CHALLENGE: &str = "Challenge";
 pub const NO_CHOICE: &str = "Choose a challenge";
-pub const CHOOSE: &str = "The links do not show which challenge this is. Choose it, or open its file.";
+pub(crate) const CHOOSE: &str = "The links do not show which challenge this is. Choose it, or open its file.";
 pub const COLUMNS: [&str; 3] = ["Name", "Solved", "Remarks"];
 pub const ROLES: &str = "The columns of your table";
 pub const NO_COLUMN: &str = "Choose a column";
@@ -38,17 +38,16 @@ pub(super) const ONLY_A_FILE: &str =
 pub(super) const NO_SUBMISSION: &str = "the table shows no submission";
 pub(super) const NO_TIMES: &str =
     "the table has no column with the times of submission, so the deadline cannot be checked";
-pub const DECIDE: &str = "These answers need your decision";
-pub const NO_GRADES: &str = "no column “Grade” for points was recognised; download the grading worksheet of an assignment that is graded in points, if necessary in English, and leave its columns as they are";
+pub(crate) const NO_GRADES: &str = "no column “Grade” for points was recognised; download the grading worksheet of an assignment that is graded in points, if necessary in English, and leave its columns as they are";
 pub(super) const SCALE: &str = "the assignment is graded on a scale, so its worksheet takes no points; set its grade type to “Point” in Moodle, or enter the marks by hand";
-pub const NOT_UTF_8: &str = "the file is not UTF-8; take the worksheet as the learning platform has written it";
-pub const NO_LINK_BELONGS: &str = "none of the links belongs to this homework, so no points are filled in; mark with the version that you handed out, with the same setting for personal instances";
+pub(crate) const NOT_UTF_8: &str = "the file is not UTF-8; take the worksheet as the learning platform has written it";
+pub(crate) const NO_LINK_BELONGS: &str = "none of the links belongs to this homework, so no points are filled in; mark with the version that you handed out, with the same setting for personal instances";
 pub const NOT_IN_STUDENTS_COPY: &str = "A students’ copy does not mark homework. Hand in your link to get a mark.";
 pub const NOT_STORED: &str = "This browser does not let the page store your progress";
-pub const NOTHING_TO_MARK: &str = "the file has no challenge and no practice set";
-pub const NO_RUN: &str = "The link holds the answers to a practice set, and no run.";
+pub(crate) const NOTHING_TO_MARK: &str = "the file has no challenge and no practice set";
+pub(crate) const NO_RUN: &str = "The link holds the answers to a practice set, and no run.";
 pub const NO_SHEET: &str = "The submission holds no answers to a practice set.";
-pub const WITHOUT_ID: &str = "The link was made without a student ID.";
+pub(crate) const WITHOUT_ID: &str = "The link was made without a student ID.";
 
 /// The maximum number of students that a message lists by name.
 const MAX_LISTED_NAMES: usize = 3;
@@ -63,12 +62,12 @@ fn quoted(titles: &[&str]) -> String {
 }
 
 /// Reports that the links fit other challenges as well as the chosen one.
-pub fn fits_too(titles: &[&str]) -> String {
+pub(crate) fn fits_too(titles: &[&str]) -> String {
     format!("The links fit {} equally well. Check that this is the challenge that you set.", quoted(titles))
 }
 
 /// Reports that the links fit other challenges better than the chosen one.
-pub fn fits_better(titles: &[&str]) -> String {
+pub(crate) fn fits_better(titles: &[&str]) -> String {
     format!("More of the links point to {}.", quoted(titles))
 }
 
@@ -88,7 +87,7 @@ pub(super) fn untitled_challenge(scenario: &Scenario) -> String {
 }
 
 /// Lists the candidate columns for an ambiguous role (the ID, the name or the answer).
-pub fn which_column(table: &Table, role: Role) -> String {
+pub(crate) fn which_column(table: &Table, role: Role) -> String {
     match table.ambiguous_columns(role) {
         [only] => format!("the only links are in {}, which seems to be your own solution", table.label(*only)),
         columns => format!("the {} could be in {}", role.word(), table.labels(columns, "or")),
@@ -103,11 +102,6 @@ pub fn column_choice(table: &Table, columns: &[usize]) -> String {
 /// Formats the progress of marking.
 pub fn marked(done: usize, total: usize) -> String {
     format!("{done} of {}", count(total, "row"))
-}
-
-/// Reports how many have solved the challenge, and how many rows have no verdict.
-pub fn summary(marks: &[Mark]) -> String {
-    totals(None, marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
 }
 
 pub(super) fn not_submitted(status: &str) -> String {
@@ -163,38 +157,30 @@ pub(super) fn bad_flag(name: &str) -> String {
     format!("expected late, draft or other-id as the answers to accept, found “{name}”")
 }
 
-/// Says what a file has added to the stored progress.
-pub fn merged([lessons, challenges]: [usize; 2]) -> String {
-    if lessons + challenges == 0 {
-        return "Your progress already has everything in this file.".to_owned();
-    }
-    format!("Added {} and {} to your progress.", count(lessons, "lesson"), count(challenges, "challenge"))
-}
-
 /// Asks which challenge to mark when the file has several.
-pub fn choose_among(ids: &[&str]) -> String {
+pub(crate) fn choose_among(ids: &[&str]) -> String {
     format!("name the challenge to mark; the file has {}", ids.join(", "))
 }
 
 /// Warns that the pass mark of a practice set comes from the students' links, not from the lecturer's file.
-pub fn set_from_links(pass: usize, total: usize) -> String {
+pub(crate) fn set_from_links(pass: usize, total: usize) -> String {
     format!(
         "The links say that {pass} of {total} answers must be right. Check that this is the set that you handed out."
     )
 }
 
 /// Formats the score on a practice set, such as "7 of 10".
-pub fn score(Score { right, of }: Score) -> String {
+pub(crate) fn score(Score { right, of }: Score) -> String {
     format!("{right} of {of}")
 }
 
 /// Reports the score of a link that carries another student's ID.
-pub fn score_for(other_score: Score, id: &str) -> String {
+pub(crate) fn score_for(other_score: Score, id: &str) -> String {
     format!("for the ID “{id}”, {} answers are right", score(other_score))
 }
 
 /// Explains that a score is below the pass mark. `wrong` has the zero-based indexes of the wrong answers.
-pub fn too_few(pass: usize, wrong: &[usize]) -> String {
+pub(crate) fn too_few(pass: usize, wrong: &[usize]) -> String {
     format!("A pass takes {}. {}.", count(pass, "right answer"), upper(&wrong_answers(wrong)))
 }
 
@@ -206,12 +192,12 @@ pub(super) fn wrong_answers(wrong: &[usize]) -> String {
 }
 
 /// Reports that a link has the answers to other questions.
-pub fn other_set(title: &str) -> String {
+pub(crate) fn other_set(title: &str) -> String {
     format!("The answers do not belong to the practice set “{title}”: its id or its questions differ.")
 }
 
 /// Reports that a link's ID does not match the student, and whether the answer is `right` for that ID.
-pub fn other_id(id: &str, right: bool) -> String {
+pub(crate) fn other_id(id: &str, right: bool) -> String {
     let rest = if right { " For that ID it is right." } else { "" };
     format!("The link was made for the ID “{id}”, which could not be matched to this student.{rest}")
 }
@@ -227,27 +213,27 @@ pub fn copied(id: &str, owner: &str) -> String {
 }
 
 /// Notes a personal link for a challenge that is not personal.
-pub fn not_personal(id: &str) -> String {
+pub(crate) fn not_personal(id: &str) -> String {
     format!("the link was made for the ID “{id}”, but your file is not personal")
 }
 
 /// Notes that a run's random seed differs from the one assigned to the student.
-pub fn other_seed(seed: u64, expected: u64) -> String {
+pub(crate) fn other_seed(seed: u64, expected: u64) -> String {
     format!("the run has the seed {seed}, but this ID gets {expected}: your file or the student’s was changed")
 }
 
 /// Notes the other rows whose links carry the same ID.
-pub fn same_id(names: &str) -> String {
+pub(crate) fn same_id(names: &str) -> String {
     format!("a link for the same ID was handed in by {names}")
 }
 
 /// Notes the other rows with the same run.
-pub fn same_moves(names: &str) -> String {
+pub(crate) fn same_moves(names: &str) -> String {
     format!("the same moves as {names}, which independent work can also lead to")
 }
 
 /// Lists the first few different names. Returns `None` if there are none.
-pub fn names(names: &mut dyn Iterator<Item = &str>) -> Option<String> {
+pub(crate) fn names(names: &mut dyn Iterator<Item = &str>) -> Option<String> {
     let mut listed: Vec<String> = Vec::new();
     for name in names.map(|name| format!("“{name}”")) {
         if listed.contains(&name) {

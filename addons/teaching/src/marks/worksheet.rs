@@ -93,7 +93,6 @@ impl GradeCell {
 
 /// The lecturer's choices for converting marks into grades.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Policy {
     /// The flags, such as "late", that do not prevent an answer from earning points.
     pub accepted: Vec<Flag>,
@@ -122,7 +121,6 @@ impl Policy {
 
 /// The old and the new grade of a row.
 #[derive(Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The grade that is already in the file.
     pub given: Option<Points>,
@@ -138,12 +136,8 @@ pub struct Outcome {
     pub is_protected: bool,
 }
 
-/// Maps the indexes of the rows that wait for a decision to whether the lecturer awards the points.
-pub type Decisions = BTreeMap<usize, bool>;
-
 /// A worksheet with the grades filled in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Filled {
     pub text: String,
     /// What the lecturer should read before uploading it.
@@ -152,7 +146,6 @@ pub struct Filled {
 
 /// Why a file cannot be used as a worksheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum WorksheetError {
     /// The file is not text in UTF-8.
     #[error("{}", words::NOT_UTF_8)]
@@ -255,11 +248,6 @@ impl Worksheet {
             is_open: needs_decision,
             is_protected: cell.is_locked,
         }
-    }
-
-    /// Fills in the share of `points` that each mark earns. Fails if [`check_links`] rejects the marks.
-    pub fn fill(&self, marks: &[Mark], points: Points) -> Result<Filled, InputError> {
-        self.fill_by(marks, points, &Policy::default())
     }
 
     /// Works like [`Worksheet::fill`], but applies `policy`.

@@ -11,7 +11,6 @@ use serde_json::Value;
 
 /// An item that ships with the playground, as the course editor lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Offer {
     /// The kind of item, such as a lesson or a scenario.
     pub part: Part,
@@ -49,7 +48,6 @@ impl Offer {
 
 /// An item of a course.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Entry {
     /// The kind of item, such as a lesson or a scenario.
     pub part: Part,

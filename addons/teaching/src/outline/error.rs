@@ -9,7 +9,6 @@ use thiserror::Error;
 
 /// Why a course cannot be opened, extended or saved.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum CourseError {
     /// The file is not valid JSON.
     #[error(transparent)]
@@ -39,7 +38,6 @@ pub enum CourseError {
 
 /// Why an entry of a course cannot be saved.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum EntryError {
     /// The entry refers to a file that does not ship with the playground.
     #[error("{}", words::FILE_MISSING)]
@@ -58,7 +56,6 @@ pub enum EntryError {
 /// An item of a course cannot be handed out to students.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}", words::in_entry(.title, &.cause.to_string()))]
-#[non_exhaustive]
 pub struct StudentsCopyError {
     /// The title of the item.
     pub title: String,
@@ -68,7 +65,6 @@ pub struct StudentsCopyError {
 
 /// The cause of a [`StudentsCopyError`].
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum StudentsCopyProblem {
     /// The lesson cannot be read.
     #[error(transparent)]

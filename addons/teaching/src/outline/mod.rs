@@ -34,7 +34,6 @@ pub type At = (usize, usize);
 
 /// Entries of one kind. Only lessons and challenges can be split into several titled groups.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Group {
     pub part: Part,
     pub title: String,
@@ -51,7 +50,6 @@ impl Group {
 
 /// The contents of a course.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Outline {
     /// The groups, sorted by kind in the order of [`Part::ALL`].
     pub groups: Vec<Group>,

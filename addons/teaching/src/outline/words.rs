@@ -18,11 +18,9 @@ pub const CLOSE: &str = "Close this course";
 pub const NO_DECK: &str = "This course does not have these slides.";
 
 // Starting or opening a course.
-pub const ABOUT: &str = "Collect lessons, homework and slides under a title, and save them as one file or one folder.";
 pub const START: &str = "Start a new course";
-pub const OPEN: &str = "Open a saved course";
-pub const NEW_TITLE: &str = "My course";
-pub const UNTITLED: &str = "Without a title";
+pub(crate) const NEW_TITLE: &str = "My course";
+pub(crate) const UNTITLED: &str = "Without a title";
 pub const TITLE: &str = "Title";
 
 // Step 1 of the editor: choosing the items.
@@ -46,26 +44,24 @@ pub const FOLLOWS: &str = "follows your draft";
 pub const OWN: &str = "your own";
 pub const NO_SOLUTION: &str =
     "This challenge is from a students’ copy, and has no solution. To edit it, open your own copy of the course.";
-pub const FILE_MISSING: &str = "The browser cannot read this file by itself. Add the file, or remove the entry.";
-pub const NO_ITEM: &str = "the file is not a lesson, a scenario, a challenge, a practice set, an exercise or a course";
+pub(crate) const FILE_MISSING: &str = "The browser cannot read this file by itself. Add the file, or remove the entry.";
+pub(crate) const NO_ITEM: &str =
+    "the file is not a lesson, a scenario, a challenge, a practice set, an exercise or a course";
 pub const NO_COURSE: &str =
     "This file holds no course. Open your own copy (JSON), or the HTML or zip file that you handed out.";
 
 // Editing a practice set.
-pub const NEW_SET: &str = "Practice questions";
+pub(crate) const NEW_SET: &str = "Practice questions";
 pub const SET_TITLE: &str = "Title of the practice set";
 pub const PASS: &str = "Right answers needed to pass";
 pub const ALL_RIGHT: &str = "all";
 pub const NO_QUESTIONS: &str = "Choose at least one question.";
 
 // Step 3: saving the course.
-pub const SAVE: &str = "3. Save";
-pub const PREVIEW: &str = "See it as a student";
 pub const PACKING: &str = "Packing the course …";
-pub const CANCEL: &str = "Cancel";
-pub const NO_TITLE: &str = "Give the course a title of at most 100 characters.";
-pub const NO_GROUP_TITLE: &str = "Give each heading a text of at most 60 characters.";
-pub const SHIPPED_STAY: &str = "Shipped challenges keep their hints and solutions, which are public anyway.";
+pub(crate) const NO_TITLE: &str = "Give the course a title of at most 100 characters.";
+pub(crate) const NO_GROUP_TITLE: &str = "Give each heading a text of at most 60 characters.";
+pub(crate) const SHIPPED_STAY: &str = "Shipped challenges keep their hints and solutions, which are public anyway.";
 
 pub const LANGUAGE: &str = "Language of your own texts, if not English (such as de or pt-BR)";
 pub const NOT_A_LANGUAGE: &str = "Enter a language code such as de or pt-BR, or leave this empty for English.";
@@ -77,7 +73,8 @@ pub const LINK_PER_TASK: &str =
 pub const PACKAGE_LACKS: &str = "The package of a course leaves out its practice sets, exercises and slides.";
 pub const TITLE_KEEPS_PROGRESS: &str = "Students’ browsers store their work under the course’s title. Choose one \
     that no other course has, and keep it.";
-pub const SLIDES_STAY: &str = "Students get the slides with all their texts, including the answers to questions.";
+pub(crate) const SLIDES_STAY: &str =
+    "Students get the slides with all their texts, including the answers to questions.";
 
 /// Reports that the lecturer's own copy was saved along with the students' copy.
 pub fn own_copy_saved(name: &str) -> String {
@@ -102,7 +99,7 @@ pub fn heading(part: Part) -> &'static str {
 }
 
 /// Returns the default title of a new group. `number` counts from 1.
-pub fn group(part: Part, number: usize) -> String {
+pub(crate) fn group(part: Part, number: usize) -> String {
     if number == 1 { heading(part).to_owned() } else { format!("{} {number}", heading(part)) }
 }
 
@@ -128,12 +125,12 @@ pub fn edit(title: &str) -> String {
 }
 
 /// Prefixes `message` with the title of the entry that it concerns.
-pub fn in_entry(title: &str, message: &str) -> String {
+pub(crate) fn in_entry(title: &str, message: &str) -> String {
     format!("“{title}”: {message}")
 }
 
 /// Reports that an entry failed validation with `error`.
-pub fn unfinished(error: &str) -> String {
+pub(crate) fn unfinished(error: &str) -> String {
     format!("It is not finished yet ({error}).")
 }
 
@@ -143,13 +140,8 @@ pub fn kinds(total: u64) -> String {
 }
 
 /// Reports that two entries have the same id.
-pub fn same_id(id: &str) -> String {
+pub(crate) fn same_id(id: &str) -> String {
     format!("Another entry has the same id, “{id}”. Remove one of the two.")
-}
-
-/// Confirms that a file was saved.
-pub fn saved(name: &str) -> String {
-    format!("Saved as {name}.")
 }
 
 /// Warns that an opened course has challenges without solutions.

@@ -17,7 +17,7 @@ use consensus_simulation::simulation::Random;
 use consensus_views::english::{number, upper};
 use serde_json::json;
 
-pub const STEP: Kind = Kind {
+pub(crate) const STEP: Kind = Kind {
     id: "ben-or-step",
     topic: topics::FLP.title,
     title: "Ben-Or: propose, decide or toss?",

@@ -17,7 +17,7 @@ use consensus_simulation::english;
 use consensus_simulation::simulation::Random;
 use serde_json::json;
 
-pub const ROUND: Kind = Kind {
+pub(crate) const ROUND: Kind = Kind {
     id: "ben-or-log-round",
     topic: topics::FLP.title,
     title: "Randomised log: deliver, or vote again?",

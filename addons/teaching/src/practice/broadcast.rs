@@ -19,7 +19,7 @@ use consensus_simulation::simulation::{Random, letters};
 use consensus_simulation::sorting::CompactSort;
 use serde_json::json;
 
-pub const FIFO: Kind = Kind {
+pub(super) const FIFO: Kind = Kind {
     id: "fifo-deliver",
     topic: topics::ORDER.title,
     title: "FIFO broadcast: deliver now?",
@@ -27,7 +27,7 @@ pub const FIFO: Kind = Kind {
     generate: generate::<FifoOrder>,
 };
 
-pub const CAUSAL: Kind = Kind {
+pub(crate) const CAUSAL: Kind = Kind {
     id: "causal-deliver",
     topic: topics::ORDER.title,
     title: "Causal broadcast: deliver now?",

@@ -12,7 +12,7 @@ use consensus_simulation::simulation::{EventKind, Random};
 use consensus_simulation::sorting::CompactSort;
 use serde_json::{Value, json};
 
-pub const ROUND: Kind = Kind {
+pub(crate) const ROUND: Kind = Kind {
     id: "floodset-round",
     topic: topics::ROUNDS.title,
     title: "FloodSet: which values are known?",
@@ -55,19 +55,19 @@ pub(super) struct Crash {
 
 impl Crash {
     /// Returns a crash that happens after the node's first message with a probability of 3/4.
-    pub fn random(random: &mut Random, node: NodeId, round: u64) -> Crash {
+    pub(super) fn random(random: &mut Random, node: NodeId, round: u64) -> Crash {
         Crash { node, round, sends_first_message: random.below(4) > 0 }
     }
 
     /// Returns the node that received the interrupted broadcast, if any did.
-    pub fn last_recipient(&self, session: &Session) -> Option<NodeId> {
+    pub(crate) fn last_recipient(&self, session: &Session) -> Option<NodeId> {
         let events = session.world().trace().events.iter();
         let mut arrivals = events.filter(|event| event.kind == EventKind::Arrive && event.peer == self.node);
         arrivals.find(|arrival| arrival.at / 1000 / ROUND_MS == self.round).map(|arrival| arrival.node)
     }
 
     /// Returns the cell that describes this crash in a table with one column for each round.
-    pub fn cell(&self, session: &Session) -> Cell {
+    pub(crate) fn cell(&self, session: &Session) -> Cell {
         Cell {
             note: self.last_recipient(session).map_or("reaches no node".to_owned(), |to| format!("reaches only {to}")),
             ..Cell::new(self.round as usize - 1, "crashes")

@@ -15,7 +15,7 @@ use consensus_simulation::english;
 use consensus_simulation::simulation::Random;
 use serde_json::json;
 
-pub const EPOCH: Kind = Kind {
+pub(crate) const EPOCH: Kind = Kind {
     id: "floodset-log-epoch",
     topic: topics::ROUNDS.title,
     title: "FloodSet log: what does the epoch deliver?",

@@ -13,7 +13,7 @@ use consensus_simulation::report;
 use consensus_simulation::simulation::{ClientOperation, Random, World, letters};
 use serde_json::json;
 
-pub const ORDERS: Kind = Kind {
+pub(crate) const ORDERS: Kind = Kind {
     id: "broadcast-order",
     topic: topics::ORDER.title,
     title: "FIFO, causal, total?",
@@ -30,7 +30,7 @@ pub const ORDERS: Kind = Kind {
     },
 };
 
-pub const LINEARIZABLE: Kind = Kind {
+pub(crate) const LINEARIZABLE: Kind = Kind {
     id: "linearizable",
     topic: topics::CLIENTS.title,
     title: "Is it linearizable?",

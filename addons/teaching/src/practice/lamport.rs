@@ -17,7 +17,7 @@ use consensus_simulation::simulation::{Random, letters};
 use consensus_simulation::sorting::CompactSort;
 use serde_json::json;
 
-pub const DELIVER: Kind = Kind {
+pub(super) const DELIVER: Kind = Kind {
     id: "lamport-deliver",
     topic: topics::ORDER.title,
     title: "Lamport’s total order: deliver now?",

@@ -18,7 +18,7 @@ use consensus_simulation::simulation::Random;
 use consensus_simulation::sorting::CompactSort;
 use serde_json::{Value, json};
 
-pub const MULTI_PAXOS: Kind = Kind {
+pub(crate) const MULTI_PAXOS: Kind = Kind {
     id: "multi-paxos-slot",
     topic: topics::LEADER_CHANGE.title,
     title: "Multi-Paxos: fill the slot",
@@ -30,7 +30,7 @@ pub const MULTI_PAXOS: Kind = Kind {
     },
 };
 
-pub const ZAB: Kind = Kind {
+pub(crate) const ZAB: Kind = Kind {
     id: "zab-history",
     topic: topics::LEADER_CHANGE.title,
     title: "Zab: pick the history",
@@ -38,7 +38,7 @@ pub const ZAB: Kind = Kind {
     generate: |random| generate(random, &SHORTER_LOG_WINS, &run::network(20), &["ACK-E"], zab_question),
 };
 
-pub const VR: Kind = Kind {
+pub(crate) const VR: Kind = Kind {
     id: "vr-log",
     topic: topics::LEADER_CHANGE.title,
     title: "Viewstamped Replication: pick the log",

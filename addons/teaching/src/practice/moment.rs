@@ -13,17 +13,17 @@ use consensus_simulation::sorting::CompactSort;
 use consensus_views::english::NO_OP;
 
 /// The maximum number of log entries that a question shows, so that its table fits on a phone.
-pub const MAX_ENTRIES: usize = 6;
+pub(crate) const MAX_ENTRIES: usize = 6;
 
 /// A message with its sender and its receiver.
-pub struct Arrival<P: Inspect> {
+pub(super) struct Arrival<P: Inspect> {
     pub from: NodeId,
     pub to: NodeId,
     pub message: P::Message,
 }
 
 /// The state of a run just before `message` arrives at node `to`.
-pub struct Moment<'a, P: Inspect> {
+pub(super) struct Moment<'a, P: Inspect> {
     pub world: &'a World,
     pub from: NodeId,
     pub to: NodeId,
@@ -33,7 +33,7 @@ pub struct Moment<'a, P: Inspect> {
 }
 
 /// The state and the output of a node after it has handled some messages.
-pub struct Reaction<P: Inspect> {
+pub(super) struct Reaction<P: Inspect> {
     pub state: P,
     pub config: P::Config,
     pub sent: Vec<P::Message>,
@@ -43,12 +43,12 @@ pub struct Reaction<P: Inspect> {
 }
 
 /// Downcasts the cluster to the nodes of protocol `P`. Panics if the run uses another protocol.
-pub fn nodes<P: Inspect>(world: &World) -> &Nodes<P> {
+pub(super) fn nodes<P: Inspect>(world: &World) -> &Nodes<P> {
     world.cluster().any().downcast_ref().expect("the run has this protocol")
 }
 
 /// Returns the entries of a node's log, up to the first gap.
-pub fn log_entries(state: &impl Inspect) -> Vec<LogEntry> {
+pub(crate) fn log_entries(state: &impl Inspect) -> Vec<LogEntry> {
     (1..).map_while(|index| state.log_entry(index)).collect()
 }
 
@@ -58,23 +58,23 @@ impl<P: Inspect> Moment<'_, P> {
     }
 
     /// Returns the in-memory state of `node`, which must be up.
-    pub fn state(&self, node: NodeId) -> &P {
+    pub(super) fn state(&self, node: NodeId) -> &P {
         self.member(node).state.as_ref().expect("no node crashes in these runs")
     }
 
     /// Returns the disk of the receiver, unless pending writes make it differ from the receiver's memory.
-    pub fn receiver_disk_if_synced(&self) -> Option<&P::Stable> {
+    pub(crate) fn receiver_disk_if_synced(&self) -> Option<&P::Stable> {
         let member = self.member(self.to);
         member.writes.is_empty().then_some(&member.disk)
     }
 
     /// Returns the text of a command.
-    pub fn text(&self, command: Command) -> String {
+    pub(super) fn text(&self, command: Command) -> String {
         if command.is_noop() { NO_OP.to_owned() } else { self.world.values().show(command.value) }
     }
 
     /// Returns table cells for `entries`, starting at `column`. `epoch_name` is "term" or "ballot", for example.
-    pub fn cells(&self, column: usize, entries: &[LogEntry], epoch_name: &str) -> Vec<Cell> {
+    pub(crate) fn cells(&self, column: usize, entries: &[LogEntry], epoch_name: &str) -> Vec<Cell> {
         let cell = |(column, entry): (usize, &LogEntry)| {
             Cell::new(column, self.text(entry.command)).with_epoch(epoch_name, entry.epoch)
         };
@@ -83,7 +83,7 @@ impl<P: Inspect> Moment<'_, P> {
 
     /// Returns, for each sender in order, what `extract` finds in its latest message to the receiver, including the
     /// arriving one. Messages for which `extract` returns `None` are ignored.
-    pub fn received<T>(&self, extract: impl Fn(&P::Message) -> Option<T>) -> Vec<(NodeId, T)> {
+    pub(crate) fn received<T>(&self, extract: impl Fn(&P::Message) -> Option<T>) -> Vec<(NodeId, T)> {
         let earlier = self.earlier.iter().filter(|arrival| arrival.to == self.to);
         let messages = earlier.map(|arrival| (arrival.from, &arrival.message)).chain([(self.from, self.message)]);
         let mut latest: Vec<(NodeId, T)> =
@@ -96,7 +96,7 @@ impl<P: Inspect> Moment<'_, P> {
     }
 
     /// Returns the epoch for which the receiver awaits a quorum, and the nodes that replied before this message.
-    pub fn awaited_quorum(&self) -> Option<(u64, NodeSet)> {
+    pub(crate) fn awaited_quorum(&self) -> Option<(u64, NodeSet)> {
         self.world.cluster().waits(self.to).into_iter().find_map(|wait| match wait {
             Wait::Quorum { epoch, have, .. } => Some((epoch, have)),
             _ => None,
@@ -104,12 +104,12 @@ impl<P: Inspect> Moment<'_, P> {
     }
 
     /// Runs the handler of `variant` for the arriving message, on a copy of the receiver.
-    pub fn handle_arrival(&self, variant: &str) -> Reaction<P> {
+    pub(crate) fn handle_arrival(&self, variant: &str) -> Reaction<P> {
         self.handle(variant, self.state(self.to), [(self.from, self.message.clone())])
     }
 
     /// Runs the handler of `variant` for each `incoming` message, on a copy of `state`.
-    pub fn handle(
+    pub(super) fn handle(
         &self,
         variant: &str,
         state: &P,
@@ -125,7 +125,7 @@ impl<P: Inspect> Moment<'_, P> {
     }
 
     /// Returns a node that has just started for the first time.
-    pub fn new_node(&self) -> P {
+    pub(crate) fn new_node(&self) -> P {
         self.run_handler("correct", |config, ctx| P::start(config, self.to, &P::Stable::default(), ctx)).state
     }
 

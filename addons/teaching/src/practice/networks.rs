@@ -11,7 +11,7 @@ use consensus_protocols::protocol::NodeId;
 use consensus_simulation::simulation::{Random, World, letters};
 use serde_json::{Value, json};
 
-pub const MODEL: Kind = Kind {
+pub(super) const MODEL: Kind = Kind {
     id: "network-model",
     topic: topics::NETWORKS.title,
     title: "Which network models allow this?",

@@ -7,9 +7,9 @@ mod accept;
 mod chosen;
 mod value;
 
-pub use accept::ACCEPT;
-pub use chosen::CHOSEN;
-pub use value::VALUE;
+pub(crate) use accept::ACCEPT;
+pub(crate) use chosen::CHOSEN;
+pub(crate) use value::VALUE;
 
 use super::moment::Moment;
 use super::positions;

@@ -15,7 +15,7 @@ use consensus_protocols::protocols::pbft::{Message, Pbft, Phase};
 use consensus_simulation::simulation::Random;
 use serde_json::json;
 
-pub const VOTES: Kind = Kind {
+pub(crate) const VOTES: Kind = Kind {
     id: "pbft-votes",
     topic: topics::BYZANTINE.title,
     title: "PBFT: prepared, or ready to execute?",

@@ -15,12 +15,12 @@ fn with_node_names<T>(rows: impl Iterator<Item = T>) -> impl Iterator<Item = (St
 }
 
 /// Converts the engine's epoch number to a Raft term, or returns `None` if it exceeds [`MAX_TERM`].
-pub fn term(epoch: u64) -> Option<Term> {
+pub(super) fn term(epoch: u64) -> Option<Term> {
     Term::try_from(epoch).ok().filter(|term| *term <= MAX_TERM)
 }
 
 /// Converts simulated Raft logs, keeping only the term of each entry. Returns `None` if a term exceeds [`MAX_TERM`].
-pub fn logs<'a>(rows: impl Iterator<Item = Option<&'a [LogEntry]>>) -> Option<Logs> {
+pub(super) fn logs<'a>(rows: impl Iterator<Item = Option<&'a [LogEntry]>>) -> Option<Logs> {
     let mut terms_by_node = Vec::new();
     for row in rows {
         let terms = match row {
@@ -33,7 +33,7 @@ pub fn logs<'a>(rows: impl Iterator<Item = Option<&'a [LogEntry]>>) -> Option<Lo
 }
 
 /// Builds Raft logs from the terms of their entries.
-pub fn logs_from_terms(rows: impl Iterator<Item = Option<Vec<Term>>>) -> Logs {
+pub(crate) fn logs_from_terms(rows: impl Iterator<Item = Option<Vec<Term>>>) -> Logs {
     let entries = |terms: Vec<Term>| terms.into_iter().map(Entry::of).map(Some).collect();
     let nodes =
         with_node_names(rows).map(|(name, terms)| Server { name, log: terms.map(entries), ..Server::default() });
@@ -42,7 +42,7 @@ pub fn logs_from_terms(rows: impl Iterator<Item = Option<Vec<Term>>>) -> Logs {
 
 /// Builds the state of a Paxos acceptor from its promised ballot and its last accepted ballot and value.
 /// `promised` is `None` if the promise is unknown, and 0 if the acceptor has promised nothing.
-pub fn acceptor(promised: Option<u64>, accepted: Option<(u64, String)>) -> AcceptorState {
+pub(crate) fn acceptor(promised: Option<u64>, accepted: Option<(u64, String)>) -> AcceptorState {
     let ballot = |number: u64| Ballot { round: number as u32, proposer: None };
     AcceptorState {
         history: Vec::new(),
@@ -56,13 +56,13 @@ pub fn acceptor(promised: Option<u64>, accepted: Option<(u64, String)>) -> Accep
 }
 
 /// Builds a Paxos position from the state of each acceptor.
-pub fn acceptors(rows: impl Iterator<Item = Option<AcceptorState>>) -> Position {
+pub(crate) fn acceptors(rows: impl Iterator<Item = Option<AcceptorState>>) -> Position {
     let nodes = with_node_names(rows).map(|(name, state)| Acceptor { name, state, down: false });
     Position::Paxos(Acceptors { nodes: nodes.collect() })
 }
 
 /// Builds a broadcast position, which is a space–time diagram, from the events of each node.
-pub fn diagram(rows: impl Iterator<Item = Vec<Event>>) -> Position {
+pub(crate) fn diagram(rows: impl Iterator<Item = Vec<Event>>) -> Position {
     Position::Broadcast(Diagram {
         nodes: with_node_names(rows).map(|(name, events)| Process::with_explicit_deliveries(name, events)).collect(),
     })

@@ -35,7 +35,6 @@ pub struct Question {
 
 /// A question, together with the cluster state that it shows.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Posed {
     pub question: Question,
     /// The state in a form that the playground can draw and analyse. Only Raft, Paxos and broadcasts have such a form.

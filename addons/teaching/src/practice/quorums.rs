@@ -8,7 +8,7 @@ use consensus_simulation::simulation::Random;
 use consensus_views::english::number;
 use serde_json::{Value, json};
 
-pub const GROUP: Kind = Kind {
+pub(crate) const GROUP: Kind = Kind {
     id: "quorum-group",
     topic: topics::QUORUMS.title,
     title: "Which group has a quorum?",

@@ -10,10 +10,10 @@ mod commit;
 mod electable;
 mod vote;
 
-pub use append::APPEND;
-pub use commit::COMMIT;
-pub use electable::ELECTABLE;
-pub use vote::VOTE;
+pub(super) use append::APPEND;
+pub(super) use commit::COMMIT;
+pub(crate) use electable::ELECTABLE;
+pub(crate) use vote::VOTE;
 
 use super::moment::Moment;
 use super::question::Posed;

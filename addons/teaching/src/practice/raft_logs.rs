@@ -16,7 +16,7 @@ use consensus_protocols::protocols::raft::Raft;
 use consensus_simulation::scenario::{Recording, Scenario};
 use consensus_simulation::simulation::Random;
 
-pub const POSSIBLE: Kind = Kind {
+pub(crate) const POSSIBLE: Kind = Kind {
     id: "raft-possible",
     topic: topics::COMMITTING.title,
     title: "Can these logs occur?",
@@ -24,7 +24,7 @@ pub const POSSIBLE: Kind = Kind {
     generate: |random| find_question(random, &POSSIBLE_CASES, possible_question),
 };
 
-pub const SAFE: Kind = Kind {
+pub(crate) const SAFE: Kind = Kind {
     id: "raft-safe",
     topic: topics::COMMITTING.title,
     title: "Which entries are safe?",

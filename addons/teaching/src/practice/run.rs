@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 use std::ops::ControlFlow::{self, Continue};
 
 /// The size of a cluster with a leader. With five nodes, a leader can be cut off together with a follower.
-pub const NODES: u8 = 5;
+pub(super) const NODES: u8 = 5;
 /// The size of a majority of [`NODES`].
-pub const QUORUM: usize = 3;
+pub(crate) const QUORUM: usize = 3;
 
 /// The maximum number of leaders that one run waits for and isolates.
 const MAX_LEADERS: usize = 6;
@@ -35,7 +35,7 @@ const COMMAND_GAP_MS: u64 = 2;
 const INTERFERENCE_DELAY_US: u64 = 1000;
 
 /// Creates a session with a random seed. `fields` are the scenario's JSON fields that depend on the kind of question.
-pub fn session(random: &mut Random, protocol: &str, nodes: u8, mut fields: Value) -> Session {
+pub(super) fn session(random: &mut Random, protocol: &str, nodes: u8, mut fields: Value) -> Session {
     fields["version"] = json!(1);
     fields["title"] = json!("Practice");
     fields["protocol"] = json!(protocol);
@@ -47,12 +47,12 @@ pub fn session(random: &mut Random, protocol: &str, nodes: u8, mut fields: Value
 }
 
 /// Returns a network in which every message takes from 1 ms to `delta_ms`.
-pub fn network(delta_ms: u64) -> Value {
+pub(super) fn network(delta_ms: u64) -> Value {
     json!({"model": "partially-synchronous", "min_ms": 1, "delta_ms": delta_ms})
 }
 
 /// Returns a script that submits each of `values` to one of three nodes at random, at most `max_gap_ms` apart.
-pub fn requests(random: &mut Random, values: impl IntoIterator<Item = String>, max_gap_ms: u64) -> Value {
+pub(crate) fn requests(random: &mut Random, values: impl IntoIterator<Item = String>, max_gap_ms: u64) -> Value {
     let mut at_ms = 0;
     let request = |value: String| {
         at_ms += random.within(1, max_gap_ms);
@@ -68,7 +68,7 @@ type ArrivalCallback<'a> = Box<dyn FnMut(&World, u32, NodeId, NodeId) -> Option<
 /// A run that calls `ask` for each arrival of a watched kind of message, until `ask` returns a question.
 ///
 /// The private methods return `ControlFlow::Break` with that question, so that `?` ends the run.
-pub struct Run<'a> {
+pub(super) struct Run<'a> {
     session: Session,
     /// The problem that the protocol solves, such as single-value consensus or log replication.
     problem: Problem,
@@ -80,7 +80,7 @@ pub struct Run<'a> {
 
 impl<'a> Run<'a> {
     /// Creates a run that watches the arrivals of `message_kinds`.
-    pub fn new<P: Inspect, Found: Into<Posed>>(
+    pub(super) fn new<P: Inspect, Found: Into<Posed>>(
         session: Session,
         message_kinds: &[&str],
         mut ask: impl FnMut(&Moment<'_, P>) -> Option<Found> + 'a,
@@ -97,12 +97,12 @@ impl<'a> Run<'a> {
     }
 
     /// Plays the script of the scenario.
-    pub fn play_script(mut self) -> Option<Posed> {
+    pub(crate) fn play_script(mut self) -> Option<Posed> {
         self.play_for(MAX_WAIT_MS).break_value()
     }
 
     /// Partitions one leader after another from the majority while it is working, so that the nodes' states diverge.
-    pub fn force_leader_changes(mut self, random: &mut Random) -> Option<Posed> {
+    pub(crate) fn force_leader_changes(mut self, random: &mut Random) -> Option<Posed> {
         self.session.start_nodes();
         self.play_leader_changes(random).break_value()
     }

@@ -12,7 +12,7 @@ use consensus_simulation::scenario::Condition;
 use consensus_simulation::simulation::{Random, World};
 use serde_json::json;
 
-pub const VALENCE: Kind = Kind {
+pub(crate) const VALENCE: Kind = Kind {
     id: "flp-valence",
     topic: topics::FLP.title,
     title: "FLP: is this state bivalent?",

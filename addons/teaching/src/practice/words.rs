@@ -12,7 +12,6 @@ pub const CHECK: &str = "Check";
 pub const NEXT: &str = "Next question";
 pub const WATCH: &str = "See it in the run";
 pub const LINK: &str = "Link to this question";
-pub const ALL: &str = "All lessons and practice";
 pub const BACK_TO_LESSON: &str = "Back to the lesson";
 pub const NO_QUESTION: &str = "This question could not be generated. Go on to the next one.";
 
@@ -24,16 +23,6 @@ pub fn unknown_kind(id: &str) -> String {
 /// Returns the error for a URL whose seed is not a whole number.
 pub fn bad_seed(seed: &str) -> String {
     format!("The seed of a practice question is a whole number, not “{seed}”. Choose a question under Practice.")
-}
-
-/// Returns the label of a question, which uses the seed as its number.
-pub fn number(seed: u64) -> String {
-    format!("Question {seed}")
-}
-
-/// Formats the learner's score for the current kind of question.
-pub fn score(right: u32, answered: u32) -> String {
-    format!("{right} of {answered} right")
 }
 
 /// Returns the feedback on the `chosen` choices, which includes the right answer if they are wrong.

@@ -59,7 +59,6 @@ struct Mistake {
 
 /// How many questions were answered, and how many of them correctly.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Score {
     pub right: u32,
     pub answered: u32,
@@ -80,7 +79,6 @@ impl Score {
 
 /// How much [`Record::merge`] has added to a record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Added {
     pub lessons: usize,
     pub challenges: usize,

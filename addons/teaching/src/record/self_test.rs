@@ -29,7 +29,6 @@ pub struct Test {
 
 /// A question of a test.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Item {
     pub kind: &'static Kind,
     pub seed: u64,
@@ -41,7 +40,6 @@ pub struct Item {
 
 /// A topic in which an answer of a test was wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Weakness {
     pub topic: &'static Topic,
     /// The kind of the first question that was answered wrongly.
@@ -123,7 +121,7 @@ impl Test {
     }
 
     /// Returns the results so far.
-    pub fn score(&self) -> Score {
+    pub(crate) fn score(&self) -> Score {
         Score::of(self.items.iter().filter_map(|item| item.right))
     }
 

@@ -9,13 +9,12 @@ use consensus_views::english::{count, joined, number, upper};
 /// With fewer answers in a topic, it is too early to call a wrong answer a slip.
 const MIN_ANSWERS_TO_JUDGE: u32 = 4;
 
-pub const NOT_PRACTISED: &str = "not practised yet";
+const NOT_PRACTISED: &str = "not practised yet";
 /// Marks a topic whose score [is weak](Score::is_weak).
 pub const WEAK: &str = "needs practice";
 pub const RESULTS_NOTE: &str = "Scores count your last 50 questions of each kind, first answers only.";
 pub const ANSWERED_BEFORE: &str = "You have answered this question before, so it does not count again.";
 pub const SAVE: &str = "Save your progress as a file";
-pub const OPEN: &str = "Open a progress file";
 pub const NOT_STORED_HERE: &str = "This browser does not store your progress. Save it as a file before you leave.";
 pub const STORED_HERE: &str = "Your progress is stored in this browser only. Use a file to move it to another one.";
 

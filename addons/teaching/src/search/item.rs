@@ -4,7 +4,6 @@ use super::tokens;
 
 /// The category of a search result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// A screen or a feature of the app.
     Page,
@@ -42,7 +41,6 @@ impl Kind {
 
 /// What a hit opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Target {
     /// The URL of a screen, an exercise or a section of the manual.
     Address(String),
@@ -103,7 +101,7 @@ pub(super) struct Item {
 }
 
 impl Item {
-    pub fn new(kind: Kind, target: Target, title: &str, text: &str) -> Item {
+    pub(super) fn new(kind: Kind, target: Target, title: &str, text: &str) -> Item {
         Item {
             kind,
             target,
@@ -118,31 +116,31 @@ impl Item {
         }
     }
 
-    pub fn with_name(self, name: &str) -> Item {
+    pub(crate) fn with_name(self, name: &str) -> Item {
         Item { name: name.to_owned(), stems: tokens::stems(name), ..self }
     }
 
     /// Clears the name, so that the title is displayed but not searched.
-    pub fn without_name(self) -> Item {
+    pub(crate) fn without_name(self) -> Item {
         self.with_name("")
     }
 
     /// Sets the alternative names, and uses them as the keywords too.
-    pub fn with_aliases(self, names: &[&str]) -> Item {
+    pub(crate) fn with_aliases(self, names: &[&str]) -> Item {
         let aliases = names.iter().map(|name| tokens::stems(name).concat()).collect();
         Item { aliases, ..self.with_keywords(&names.join(" ")) }
     }
 
-    pub fn with_context(self, context: &str) -> Item {
+    pub(crate) fn with_context(self, context: &str) -> Item {
         Item { context: context.to_owned(), ..self }
     }
 
-    pub fn with_keywords(self, keywords: &str) -> Item {
+    pub(crate) fn with_keywords(self, keywords: &str) -> Item {
         Item { keywords: keywords.to_owned(), ..self }
     }
 
     /// Returns the item's tier. `is_about_query` means that the query matches its name or keywords.
-    pub fn tier(&self, is_about_query: bool, is_incidental: bool) -> Tier {
+    pub(crate) fn tier(&self, is_about_query: bool, is_incidental: bool) -> Tier {
         match self.kind {
             _ if self.for_contributors => Tier::Contributors,
             _ if is_incidental => Tier::Incidental,
@@ -155,7 +153,7 @@ impl Item {
     }
 
     /// Returns whether the two items are so similar that the results should list only one.
-    pub fn duplicates(&self, other: &Item) -> bool {
+    pub(crate) fn duplicates(&self, other: &Item) -> bool {
         match (&self.target, &other.target) {
             (Target::Lesson { id, .. }, Target::Lesson { id: other, .. }) => id == other,
             // One scenario is the example of several terms.

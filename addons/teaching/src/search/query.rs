@@ -42,7 +42,6 @@ const LEAD_BYTES: usize = 50;
 
 /// A search result.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Hit {
     pub kind: Kind,
     pub title: Marked,
@@ -54,7 +53,6 @@ pub struct Hit {
 
 /// A text in which the words that match a query are highlighted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Marked {
     pub text: String,
     /// Ranges of bytes, ascending and disjoint.

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 /// A word of a text.
 #[derive(Clone)]
-pub struct Token {
+pub(super) struct Token {
     /// The normalised word: lower case, with "iz" replaced by "is" so that British and American spellings match.
     pub form: String,
     /// The word's byte range in the text.
@@ -22,7 +22,7 @@ const MAX_OPERAND_CHARS: usize = 2;
 const MAX_OPERANDS: usize = 5;
 
 /// Splits `text` into sequences of alphanumeric characters.
-pub fn split(text: &str) -> Vec<Token> {
+pub(super) fn split(text: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     let mut end = 0;
     while let Some(start) = text[end..].find(char::is_alphanumeric).map(|skipped| end + skipped) {
@@ -50,7 +50,7 @@ fn operator(text: &str, left: &Token, right: &Token) -> Option<String> {
 
 /// Returns the words, with each formula and each of its parts as one word: "n > 3f + 1" gives "n>3f", "n>3f+1", "3f"
 /// and "3f+1". A single letter or digit of a formula means nothing by itself, and is left out.
-pub fn with_formulas(text: &str) -> Vec<Token> {
+pub(crate) fn with_formulas(text: &str) -> Vec<Token> {
     let words = split(text);
     let mut tokens = Vec::new();
     let mut follows_operator = false;
@@ -83,7 +83,7 @@ fn leading_formulas(text: &str, words: &[Token]) -> Vec<Token> {
 
 /// Returns the words and formulas, followed by a token for each joined pair: "pre-vote" gives "pre", "vote" and
 /// "prevote".
-pub fn with_compounds(text: &str) -> Vec<Token> {
+pub(crate) fn with_compounds(text: &str) -> Vec<Token> {
     let mut tokens = with_formulas(text);
     for index in 1..tokens.len() {
         let (left, right) = (&tokens[index - 1], &tokens[index]);
@@ -96,7 +96,7 @@ pub fn with_compounds(text: &str) -> Vec<Token> {
 }
 
 /// Returns the singular of a regular plural. Other words may lose an "s", which does no harm: queries lose it too.
-pub fn stem(form: &str) -> String {
+pub(crate) fn stem(form: &str) -> String {
     let ends_with_any = |endings: &[&str]| endings.iter().any(|ending| form.ends_with(ending));
     // "Entries" gives "entry", "crashes" gives "crash", and "votes" gives "vote". The minimum lengths protect short
     // words: "ties" must not become "ty", nor "has" become "ha".
@@ -109,12 +109,12 @@ pub fn stem(form: &str) -> String {
 }
 
 /// Returns the words of which `form` may be a comparative, a superlative or a participle: "cheap" for "cheapest".
-pub fn base_forms(form: &str) -> Vec<String> {
+pub(crate) fn base_forms(form: &str) -> Vec<String> {
     let roots = ["est", "er", "ing", "ed"].into_iter().filter_map(|ending| form.strip_suffix(ending));
     roots.filter(|root| root.len() > 2).flat_map(|root| [root.to_owned(), format!("{root}e")]).collect()
 }
 
 /// Returns the stems of the words of a text.
-pub fn stems(text: &str) -> Vec<String> {
+pub(crate) fn stems(text: &str) -> Vec<String> {
     split(text).iter().map(|token| stem(&token.form)).collect()
 }

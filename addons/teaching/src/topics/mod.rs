@@ -9,7 +9,6 @@ use consensus_simulation::scenario::{Scenario, Scheduler, library};
 
 /// A subject of the course, such as quorums or leader election.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Topic {
     /// The identifier that URLs use.
     pub id: &'static str,
@@ -27,7 +26,7 @@ pub(crate) const ROUNDS: Topic = topic("rounds", "Synchronous rounds", "rounds")
 pub(crate) const NETWORKS: Topic = topic("networks", "Network models", "three-networks");
 pub(crate) const QUORUMS: Topic = topic("quorums", "Quorums", "how-many-may-crash");
 pub(crate) const ELECTIONS: Topic = topic("elections", "Leader election", "electing-a-leader");
-pub(crate) const RECOVERY: Topic = topic("recovery", "Crash-recovery", "crash-and-recovery");
+const RECOVERY: Topic = topic("recovery", "Crash-recovery", "crash-and-recovery");
 pub(crate) const PAXOS: Topic = topic("paxos", "Paxos", "paxos");
 pub(crate) const FLP: Topic = topic("flp", "FLP and randomisation", "never-wrong-never-done");
 pub(crate) const COMMITTING: Topic = topic("committing", "Logs and commits", "what-committed-means");

@@ -73,12 +73,12 @@ const CHALLENGES: &[(Topic, &str)] = &[
 ];
 
 /// Returns whether the scenario `name` is listed under `topic`.
-pub fn has_scenario(topic: &Topic, name: &str) -> bool {
+pub(crate) fn has_scenario(topic: &Topic, name: &str) -> bool {
     is_listed(SCENARIOS, topic, name)
 }
 
 /// Returns whether the challenge `id` is listed under `topic`.
-pub fn has_challenge(topic: &Topic, id: &str) -> bool {
+pub(crate) fn has_challenge(topic: &Topic, id: &str) -> bool {
     is_listed(CHALLENGES, topic, id)
 }
 

@@ -13,7 +13,7 @@ const LONG_LOG: usize = 8;
 
 /// How the nodes' roles, logs and accepted values compare to each other.
 #[derive(Hash)]
-pub struct AbstractState {
+pub(super) struct AbstractState {
     nodes: usize,
     /// Sorted and deduplicated, so that node ids do not matter.
     node_states: Vec<AbstractNode>,
@@ -54,7 +54,7 @@ struct AcceptedValue {
 
 impl AbstractState {
     /// Abstracts the current state of `run`.
-    pub fn of(run: &Run) -> AbstractState {
+    pub(super) fn of(run: &Run) -> AbstractState {
         let world = &run.world;
         let members = Nodes::of(world).map_or(&[][..], |nodes| &nodes.members);
         let views = || run.nodes().zip(members).filter_map(|(node, member)| Some((node, &member.last_state()?.view)));
@@ -93,7 +93,7 @@ impl AbstractState {
     }
 
     /// Counts the conditions in this state that tend to expose bugs, such as conflicting logs.
-    pub fn risk(&self) -> u32 {
+    pub(crate) fn risk(&self) -> u32 {
         let conditions = [
             // If the leader fails, an idle node will not take over.
             self.has_had_leader && self.node_states.iter().any(|node| node.is_idle),

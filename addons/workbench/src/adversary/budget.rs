@@ -52,7 +52,7 @@ const NO_CLIENTS: Clients = Clients {
 
 /// A kind of fault that an exercise can allow.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Fault {
+pub(crate) enum Fault {
     Crash,
     Pause,
     Partition,
@@ -74,7 +74,7 @@ const FAULTS: &[(&str, Fault)] = &[
 ];
 
 /// The settings of an exercise's fixed runs, searches and random walks, which serve as defaults for its random runs.
-pub struct OtherTests {
+pub(crate) struct OtherTests {
     /// The cluster sizes that these tests use.
     pub sizes: Vec<u8>,
     /// Whether any of these tests fires timers regardless of their deadlines.
@@ -85,7 +85,7 @@ pub struct OtherTests {
 
 /// The limits of the random runs of an exercise.
 #[derive(Clone)]
-pub struct FaultBudget {
+pub(crate) struct FaultBudget {
     /// Scales the amount of testing: each seed adds a fixed allowance of computation and of runs.
     pub seeds: u64,
     /// The base scenario. Timed runs use its script and clients, and never exceed its loss rate or disk latency.
@@ -117,7 +117,7 @@ pub struct FaultBudget {
 
 impl FaultBudget {
     /// Reads the field `random` of an exercise, whose runs build on `scenario`.
-    pub fn read(
+    pub(crate) fn read(
         json: &Value,
         path: &Path<'_>,
         scenario: Scenario,
@@ -178,28 +178,28 @@ impl FaultBudget {
     }
 
     /// Returns whether the exercise lists `fault` in `random.faults`.
-    pub fn allows(&self, fault: Fault) -> bool {
+    pub(crate) fn allows(&self, fault: Fault) -> bool {
         self.faults.contains(&fault)
     }
 
     /// Returns the problem that the program must solve: consensus, broadcast or replication.
-    pub fn problem(&self) -> Problem {
+    pub(crate) fn problem(&self) -> Problem {
         self.scenario.protocol.problem
     }
 
     /// Returns whether a crashed node may start again.
-    pub fn restarts(&self) -> bool {
+    pub(crate) fn restarts(&self) -> bool {
         self.scenario.protocol.restarts
     }
 
     /// Returns the time after the last fault within which the program must make progress.
-    pub fn deadline_ms(&self) -> u64 {
+    pub(crate) fn deadline_ms(&self) -> u64 {
         let (deadline_ms, _) = self.scenario.protocol.liveness_bound;
         deadline_ms
     }
 
     /// Returns a scenario with a random cluster size, seed and state machine. It has no script and no time limit.
-    pub fn draw_scenario(&self, random: &mut Random) -> Scenario {
+    pub(crate) fn draw_scenario(&self, random: &mut Random) -> Scenario {
         let mut scenario = Scenario {
             title: "Random faults".to_owned(),
             watch: String::new(),
@@ -221,7 +221,7 @@ impl FaultBudget {
 
     /// Returns the maximum number of commands in an untimed run. Such a run uses neither the scenario's script nor its
     /// clients, so their commands are added to the adversary's.
-    pub fn max_untimed_commands(&self) -> u64 {
+    pub(crate) fn max_untimed_commands(&self) -> u64 {
         let steps = self.scenario.script.iter();
         let proposals = steps.filter(|step| step.verb.is_proposal()).count();
         let clients = self.scenario.clients.map(|clients| u64::from(clients.count) * u64::from(clients.operations));
@@ -230,7 +230,7 @@ impl FaultBudget {
 
     /// Returns whether a client may send a command to `node` in an untimed run. If all commands of the exercise come
     /// from its script, only the script's target nodes qualify.
-    pub fn may_send_request(&self, node: NodeId) -> bool {
+    pub(crate) fn may_send_request(&self, node: NodeId) -> bool {
         let proposes_to_node = |step: &Step| match step.verb {
             Verb::Propose { node: target, .. } | Verb::ProposeOnce { node: target, .. } => {
                 // The targets `leader` and `follower` are encoded as out-of-range ids, and can mean any node.
@@ -245,7 +245,7 @@ impl FaultBudget {
 
     /// Returns how many nodes the adversary may leave crashed in a cluster of size `nodes`, in addition to those that
     /// the script leaves crashed.
-    pub fn max_down(&self, nodes: u8) -> u64 {
+    pub(crate) fn max_down(&self, nodes: u8) -> u64 {
         // If the run must make progress or meet a goal, keep as many nodes up as the protocol needs. Otherwise all but
         // one may stay down. The exercise's own limit, `down`, applies in either case.
         let has_goals = self.has_specific_goal || self.stays.is_some();
@@ -263,7 +263,7 @@ impl FaultBudget {
     }
 
     /// Describes the cluster sizes, for example "3 to 5 nodes".
-    pub fn describe_sizes(&self) -> String {
+    pub(crate) fn describe_sizes(&self) -> String {
         let min = self.sizes[0];
         let max = self.sizes[self.sizes.len() - 1];
         match self.sizes.len() {
@@ -275,7 +275,7 @@ impl FaultBudget {
     }
 
     /// Returns a clause for the verdict that lists the possible faults, or an empty string if there are none.
-    pub fn describe_faults(&self) -> String {
+    pub(crate) fn describe_faults(&self) -> String {
         let can_happen = |fault: &&Fault| **fault != Fault::Crash || self.restarts() || self.down > 0;
         let names: Vec<&str> = self.faults.iter().filter(can_happen).map(|fault| FAULTS[*fault as usize].0).collect();
         if names.is_empty() {

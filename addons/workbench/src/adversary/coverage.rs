@@ -31,7 +31,7 @@ struct Snapshot<S> {
 }
 
 /// The features reached so far, and their snapshots. `S` is the state from which a run can be resumed.
-pub struct Coverage<S> {
+pub(crate) struct Coverage<S> {
     /// Maps the hash of a feature to its index in `counts`.
     features: Index,
     /// How often each feature was reached.
@@ -40,12 +40,12 @@ pub struct Coverage<S> {
 }
 
 impl<S: Clone> Coverage<S> {
-    pub fn new() -> Self {
+    pub(super) fn new() -> Self {
         Coverage { features: Index::default(), counts: Vec::new(), snapshots: Vec::new() }
     }
 
     /// Counts the features of the last handler call in `run`, and saves a copy of `state` if one of them is new.
-    pub fn observe(&mut self, run: &Run, state: &S) {
+    pub(super) fn observe(&mut self, run: &Run, state: &S) {
         let Some(handler) = run.last_handler else { return };
         let cluster = if handler.impact > Impact::Routine { Some(AbstractState::of(run)) } else { None };
         let mut new_feature = None;
@@ -73,7 +73,7 @@ impl<S: Clone> Coverage<S> {
     }
 
     /// Chooses the snapshot from which the next run branches, or returns `None` if it should start from scratch.
-    pub fn branch_point(&mut self, random: &mut Random) -> Option<&S> {
+    pub(crate) fn branch_point(&mut self, random: &mut Random) -> Option<&S> {
         if self.snapshots.len() < 2 * TOURNAMENT_SIZE || random.below(FRESH_START_ONE_IN) == 0 {
             return None;
         }

@@ -11,7 +11,7 @@ use std::hash::{Hash, Hasher};
 
 /// How much a handler has changed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Impact {
+pub(super) enum Impact {
     /// The disk, epoch, log and leadership are unchanged, as after a heartbeat.
     Routine,
     /// The handler wrote to disk, or changed the epoch or the log.
@@ -22,7 +22,7 @@ pub enum Impact {
 
 /// What the adversary knows about a completed handler call.
 #[derive(Clone, Copy)]
-pub struct HandlerSummary {
+pub(super) struct HandlerSummary {
     pub node: NodeId,
     /// The sender of the handled message, or `node` itself if the input was not a message.
     pub peer: NodeId,
@@ -40,7 +40,7 @@ pub struct HandlerSummary {
 
 impl HandlerSummary {
     /// Summarises the last event of `world`. Returns `None` if it ran no handler, or if the handler failed.
-    pub fn of(world: &World) -> Option<HandlerSummary> {
+    pub(super) fn of(world: &World) -> Option<HandlerSummary> {
         let event = world.trace().events.last().filter(|event| event.runs_handler())?;
         let call = Nodes::of(world)?.last.as_ref()?;
         let Outcome::Done(state, actions) = &call.reply.outcome else { return None };

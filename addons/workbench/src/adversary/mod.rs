@@ -26,7 +26,7 @@ mod run;
 mod timed;
 mod untimed;
 
-pub use budget::{FaultBudget, OtherTests};
+pub(crate) use budget::{FaultBudget, OtherTests};
 
 use crate::attempt::is_unsafe;
 use crate::call;
@@ -53,7 +53,7 @@ const MAX_FAULT_WORK: u64 = 5 * WORK_PER_SEED;
 const RANDOM_STREAM: u64 = 0x7374_6f72_6d00;
 
 /// A run that appears to fail, and that the caller should replay and check.
-pub struct Suspect {
+pub(crate) struct Suspect {
     pub scenario: Scenario,
     pub ending: Ending,
     /// The event limit for the replay.
@@ -62,7 +62,7 @@ pub struct Suspect {
 
 /// Describes the end of a random run's script, for shrinking the run.
 #[derive(Clone, Copy, Default)]
-pub struct Ending {
+pub(crate) struct Ending {
     /// The number of final steps that shrinking must keep, because they repair the faults or check the goals.
     pub kept_steps: usize,
     /// Whether the goals still apply after other steps are removed.
@@ -70,7 +70,7 @@ pub struct Ending {
 }
 
 /// The result of a step of the adversary.
-pub enum StepOutcome {
+pub(crate) enum StepOutcome {
     Continue,
     Suspect(Box<Suspect>),
     /// The limit on work or on runs is reached.
@@ -92,7 +92,7 @@ struct RunStats<S> {
 }
 
 /// Generates and executes the random runs for one program.
-pub struct Adversary {
+pub(crate) struct Adversary {
     budget: FaultBudget,
     random: Random,
     /// `None` between runs.
@@ -111,7 +111,7 @@ pub struct Adversary {
 
 impl Adversary {
     /// Creates an adversary with a fixed seed, so that a program always gets the same runs.
-    pub fn new(budget: FaultBudget) -> Adversary {
+    pub(crate) fn new(budget: FaultBudget) -> Adversary {
         Adversary {
             budget,
             random: Random::stream(1, RANDOM_STREAM),
@@ -126,12 +126,12 @@ impl Adversary {
     }
 
     /// Returns the number of runs that have begun.
-    pub fn runs(&self) -> u64 {
+    pub(crate) fn runs(&self) -> u64 {
         self.timed.runs + self.untimed.runs
     }
 
     /// Advances the current run by about one event, or starts the next run.
-    pub fn step(&mut self) -> Result<StepOutcome, SettingsError> {
+    pub(crate) fn step(&mut self) -> Result<StepOutcome, SettingsError> {
         let Some(phase) = &self.phase else { return self.begin_run() };
         let is_untimed = matches!(phase, Phase::Untimed(_));
         let events_before = phase.run().world.events();
@@ -240,7 +240,7 @@ impl Adversary {
     }
 
     /// Summarises the runs for the verdict.
-    pub fn sentence(&self) -> String {
+    pub(crate) fn sentence(&self) -> String {
         let untimed = match self.untimed.runs {
             0 => String::new(),
             runs => format!(" In {runs} further runs, timers fired at any moment, and only safety was tested."),

@@ -19,7 +19,7 @@ use consensus_simulation::sorting::CompactSort;
 use std::collections::VecDeque;
 
 /// A millisecond in µs.
-pub const MS: u64 = 1000;
+pub(crate) const MS: u64 = 1000;
 
 /// The duration and command count of a typical run, for which the exercise's event limit is meant.
 const TYPICAL_MS: u64 = 12_000;
@@ -34,7 +34,7 @@ const LETTERS: [char; 8] = ['p', 'q', 'r', 's', 't', 'u', 'v', 'w'];
 
 /// A message in flight between two nodes.
 #[derive(Clone, Copy)]
-pub struct Message {
+pub(super) struct Message {
     pub id: u32,
     pub from: NodeId,
     pub to: NodeId,
@@ -43,7 +43,7 @@ pub struct Message {
 
 /// A random run in progress.
 #[derive(Clone)]
-pub struct Run {
+pub(super) struct Run {
     pub world: World,
     /// The time until which the adversary has waited. The simulated clock stops at the last event, so it can lag.
     waited_us: u64,
@@ -65,7 +65,7 @@ pub struct Run {
 
 impl Run {
     /// Starts a run of `scenario`, whose script must be empty. `exercise_steps` are added as they become due.
-    pub fn new(scenario: Scenario, exercise_steps: &[Step]) -> Result<Run, SettingsError> {
+    pub(super) fn new(scenario: Scenario, exercise_steps: &[Step]) -> Result<Run, SettingsError> {
         // A step without a time inherits that of the previous step.
         let mut last_us = 0;
         let with_time = |step: &Step| {
@@ -86,7 +86,7 @@ impl Run {
     }
 
     /// Returns the current time in µs.
-    pub fn now(&self) -> u64 {
+    pub(super) fn now(&self) -> u64 {
         self.world.now().max(self.waited_us)
     }
 
@@ -95,17 +95,17 @@ impl Run {
     }
 
     /// Returns the number of nodes.
-    pub fn size(&self) -> u8 {
+    pub(super) fn size(&self) -> u8 {
         self.world.scenario().nodes
     }
 
     /// Returns the ids of all nodes, including crashed ones.
-    pub fn nodes(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
+    pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
         NodeId::all(self.size().into())
     }
 
     /// Returns the nodes that consider themselves leader, in ascending order of epoch.
-    pub fn leaders(&self) -> Vec<NodeId> {
+    pub(super) fn leaders(&self) -> Vec<NodeId> {
         let epoch = |node: &NodeId| self.world.leadership(*node).map(|leadership| leadership.epoch);
         let mut leaders: Vec<NodeId> = self.nodes().filter(|node| epoch(node).is_some()).collect();
         leaders.compact_sort_by_key(epoch);
@@ -113,25 +113,25 @@ impl Run {
     }
 
     /// Returns whether `node` is up, and has neither a timer nor a write under way.
-    pub fn is_idle(&self, node: NodeId) -> bool {
+    pub(crate) fn is_idle(&self, node: NodeId) -> bool {
         self.world.up().contains(node) && !self.world.writing(node) && self.world.timers(node).next().is_none()
     }
 
     /// Returns the in-flight messages between different nodes that satisfy `wanted`, oldest first.
-    pub fn in_flight(&self, wanted: impl Fn(&InFlight) -> bool) -> Vec<Message> {
+    pub(super) fn in_flight(&self, wanted: impl Fn(&InFlight) -> bool) -> Vec<Message> {
         let flights = self.world.oldest_first(|flight| flight.from != flight.to && wanted(flight));
         flights.map(|(_, &InFlight { id, from, to, kind, .. })| Message { id, from, to, kind }).collect()
     }
 
     /// Returns the messages in flight that were sent since the last call.
-    pub fn take_new_messages(&mut self) -> Vec<Message> {
+    pub(crate) fn take_new_messages(&mut self) -> Vec<Message> {
         let sent = self.world.trace().messages.len() as u32;
         let first = std::mem::replace(&mut self.first_unseen_id, sent);
         if sent > first { self.in_flight(|flight| flight.id >= first) } else { Vec::new() }
     }
 
     /// Generates the next command for `node`: either "read" or a new value to write.
-    pub fn next_command(&mut self, node: NodeId, budget: &FaultBudget, random: &mut Random) -> String {
+    pub(crate) fn next_command(&mut self, node: NodeId, budget: &FaultBudget, random: &mut Random) -> String {
         self.commands += 1;
         let has_register = budget.has_reads && self.world.clients().machine() == StateMachine::Register;
         let is_deposed = self.leaders().split_last().is_some_and(|(_, older)| older.contains(&node));
@@ -146,18 +146,18 @@ impl Run {
     }
 
     /// Counts an attempted fault, and returns whether it is still within the budget.
-    pub fn try_spend_fault(&mut self, budget: &FaultBudget) -> bool {
+    pub(crate) fn try_spend_fault(&mut self, budget: &FaultBudget) -> bool {
         self.faults += 1;
         self.faults <= budget.max_faults
     }
 
     /// Returns whether a crash can now come between the effects of a handler of `node`.
-    pub fn can_crash_in_write(&self, node: NodeId, budget: &FaultBudget) -> bool {
+    pub(crate) fn can_crash_in_write(&self, node: NodeId, budget: &FaultBudget) -> bool {
         self.world.writing(node) && self.queue.is_empty() && budget.allows(Fault::Crash)
     }
 
     /// Executes the next event if it is due by `until_us`. Otherwise waits until then, and returns `false`.
-    pub fn advance(&mut self, until_us: u64) -> bool {
+    pub(super) fn advance(&mut self, until_us: u64) -> bool {
         self.last_handler = None;
         let next = self.world.next_at().unwrap_or(u64::MAX);
         let added_steps = self.add_exercise_steps(next.min(until_us));
@@ -174,17 +174,17 @@ impl Run {
     }
 
     /// Executes the next event if it is due now. Returns whether there was one.
-    pub fn step_if_due(&mut self) -> bool {
+    pub(crate) fn step_if_due(&mut self) -> bool {
         self.advance(self.now())
     }
 
     /// Queues a script step as one of the adversary's next actions.
-    pub fn enqueue(&mut self, verb: Verb) {
+    pub(crate) fn enqueue(&mut self, verb: Verb) {
         self.queue.push_back(Action::Step(verb));
     }
 
     /// Appends `action` to the script, timed to follow the events that are due now.
-    pub fn perform(&mut self, action: &Action) {
+    pub(super) fn perform(&mut self, action: &Action) {
         let Some(verb) = action.as_verb(&self.world) else { return };
         // A step at a whole millisecond would come before the other events of its instant.
         let mut at_us = self.now() + 1;
@@ -195,7 +195,7 @@ impl Run {
     }
 
     /// Appends a step at the future time `at_us`, after any earlier steps of the exercise.
-    pub fn add_at(&mut self, at_us: u64, verb: Verb) {
+    pub(crate) fn add_at(&mut self, at_us: u64, verb: Verb) {
         self.add_exercise_steps(at_us - 1);
         self.waited_us = self.waited_us.max(at_us);
         // The step is optional, because it can become impossible when shrinking removes other steps.
@@ -203,31 +203,31 @@ impl Run {
     }
 
     /// Adds the steps of the exercise that are due by `until_us`, and returns their number.
-    pub fn add_exercise_steps(&mut self, until_us: u64) -> usize {
+    pub(crate) fn add_exercise_steps(&mut self, until_us: u64) -> usize {
         let due = self.exercise_steps.iter().take_while(|step| step.at_us <= Some(until_us)).count();
         self.exercise_steps.drain(..due).for_each(|step| self.world.append_step(step));
         due
     }
 
     /// Returns the time of the exercise's last step, or `None` if all its steps have been added.
-    pub fn last_exercise_step_us(&self) -> Option<u64> {
+    pub(crate) fn last_exercise_step_us(&self) -> Option<u64> {
         self.exercise_steps.back()?.at_us
     }
 
     /// Returns whether a step of the exercise's script has ended the run.
-    pub fn is_stopped(&self) -> bool {
+    pub(crate) fn is_stopped(&self) -> bool {
         self.world.ended().is_some_and(|reason| *reason != EndReason::Idle)
     }
 
     /// Returns whether fault injection must stop, because the script is too long or the handlers have used too much
     /// fuel (the interpreter's unit of execution cost).
-    pub fn is_too_long(&self) -> bool {
+    pub(crate) fn is_too_long(&self) -> bool {
         let fuel = Nodes::of(&self.world).map_or(0, |nodes| nodes.fuel);
         self.world.scenario().script.len() >= MAX_STEPS || fuel > limits::RUN_FUEL / 4
     }
 
     /// Returns whether the run is still short enough for other runs to branch from it.
-    pub fn can_branch(&self) -> bool {
+    pub(crate) fn can_branch(&self) -> bool {
         self.world.scenario().script.len() < MAX_STEPS / 3 && self.now() < TYPICAL_MS * MS / 2
     }
 
@@ -243,7 +243,7 @@ impl Run {
 
     /// Returns whether the run is close to a resource limit only because it is unusually long or busy, or because its
     /// timers fire early. That is not a bug: a correct program may store every retried request, or back off.
-    pub fn should_abandon(&self) -> bool {
+    pub(crate) fn should_abandon(&self) -> bool {
         let Some(nodes) = Nodes::of(&self.world) else { return false };
         let commands = self.world.clients().history().len() as u64;
         let is_typical = self.now() <= TYPICAL_MS * MS && commands <= TYPICAL_COMMANDS;
@@ -252,7 +252,7 @@ impl Run {
     }
 
     /// Returns a scenario that replays the run up to its current event, for the caller to check.
-    pub fn to_suspect(&self, budget: &FaultBudget) -> Suspect {
+    pub(crate) fn to_suspect(&self, budget: &FaultBudget) -> Suspect {
         let stop = if self.is_untimed() {
             Stop { at_us: None, events: Some(bounds::EVENTS), quiescent: false }
         } else {
@@ -263,7 +263,7 @@ impl Run {
     }
 
     /// Returns the number of events at which the run fails for sending too many messages.
-    pub fn max_events(&self, budget: &FaultBudget) -> u64 {
+    pub(crate) fn max_events(&self, budget: &FaultBudget) -> u64 {
         (budget.max_events * self.load_factor(budget)).min(bounds::EVENTS)
     }
 }

@@ -18,7 +18,7 @@ const PRIMARY: NodeId = NodeId(0);
 
 /// Metadata about a message's sender, which the program cannot see.
 #[derive(Clone, Default)]
-pub struct Stamp {
+pub(crate) struct Stamp {
     /// The sender's epoch after the handler that sent the message.
     pub epoch: u64,
     /// The vector clock of that handler; `None` if no rules are being checked.
@@ -41,7 +41,7 @@ struct Acceptance {
 
 /// The history that the rules need.
 #[derive(Clone)]
-pub struct RunObserver {
+pub(super) struct RunObserver {
     call_count: u32,
     /// For each node, the vector clock of its last handler call.
     clocks: Vec<VectorClock>,
@@ -56,7 +56,7 @@ pub struct RunObserver {
 
 impl RunObserver {
     /// Creates the observer of a run with `nodes` nodes.
-    pub fn new(nodes: usize) -> RunObserver {
+    pub(super) fn new(nodes: usize) -> RunObserver {
         RunObserver {
             call_count: 0,
             clocks: vec![vec![0; nodes].into(); nodes],
@@ -68,12 +68,12 @@ impl RunObserver {
     }
 
     /// Returns the vector clock of the last handler call of `node`.
-    pub fn clock(&self, node: NodeId) -> VectorClock {
+    pub(super) fn clock(&self, node: NodeId) -> VectorClock {
         self.clocks[node.index()].clone()
     }
 
     /// Advances the node's vector clock, and records a new read. Call this before stamping the handler's messages.
-    pub fn record_call(&mut self, call: &LastCall) {
+    pub(crate) fn record_call(&mut self, call: &LastCall) {
         self.call_count += 1;
         let node_clock = Arc::make_mut(&mut self.clocks[call.node.index()]);
         for (known, received) in node_clock.iter_mut().zip(call.stamp.clock.iter().flat_map(|clock| clock.iter())) {
@@ -88,19 +88,19 @@ impl RunObserver {
     }
 
     /// Records that `node` has completed all its writes.
-    pub fn record_written(&mut self, node: NodeId) {
+    pub(crate) fn record_written(&mut self, node: NodeId) {
         for acceptance in self.acceptances.iter_mut().filter(|acceptance| acceptance.node == node) {
             acceptance.is_pending = false;
         }
     }
 
     /// Forgets the acceptances that `node` had not yet written to disk when it crashed.
-    pub fn record_crash(&mut self, node: NodeId) {
+    pub(crate) fn record_crash(&mut self, node: NodeId) {
         self.acceptances.retain(|acceptance| acceptance.node != node || !acceptance.is_pending);
     }
 
     /// Checks `call` against `rule`, and describes the violation, if any. `from` is the sender of the call's message.
-    pub fn observe(
+    pub(super) fn observe(
         &mut self,
         rule: RunRule,
         call: &LastCall,

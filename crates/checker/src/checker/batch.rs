@@ -9,7 +9,7 @@ use super::visited::Visited;
 
 /// A step that may lead to a new state, or that has marks.
 #[derive(Clone, Copy, Debug)]
-pub struct Candidate {
+pub(super) struct Candidate {
     /// The fingerprint of the successor state.
     pub fingerprint: u64,
     /// The index of the step among those of its parent state.
@@ -20,7 +20,7 @@ pub struct Candidate {
 
 /// A step that has marks of its own.
 #[derive(Clone, Copy, Debug)]
-pub struct MarkedStep {
+pub(super) struct MarkedStep {
     /// The index in [`Batch::candidates`].
     pub candidate: u32,
     pub marks: u64,
@@ -28,7 +28,7 @@ pub struct MarkedStep {
 
 /// What the search records about a new state.
 #[derive(Clone, Copy, Debug)]
-pub struct Discovery {
+pub(super) struct Discovery {
     /// The marks of the state.
     pub marks: u64,
     /// The memory of the state, in bytes.
@@ -39,7 +39,7 @@ pub struct Discovery {
 
 /// A group of states and the steps from them, in order. `S` is a state and `A` an action.
 #[derive(Debug)]
-pub struct Batch<S, A> {
+pub(super) struct Batch<S, A> {
     /// The states that are expanded.
     pub parents: Vec<S>,
     /// The number of steps, including those that are not candidates.
@@ -101,7 +101,7 @@ impl<S, A> Default for Batch<S, A> {
 
 impl<S: Clone, A> Batch<S, A> {
     /// Removes all states and steps.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.parents.clear();
         self.step_count = 0;
         self.candidates.clear();
@@ -115,7 +115,7 @@ impl<S: Clone, A> Batch<S, A> {
     }
 
     /// Adds the initial states of a model as steps.
-    pub fn add_initial_states<M: Model<State = S, Action = A>>(&mut self, model: &M) {
+    pub(crate) fn add_initial_states<M: Model<State = S, Action = A>>(&mut self, model: &M) {
         let mut steps = StepCollector { model, batch: self, parent_fingerprint: 0, ordinal: 0, not_yet_found: 0 };
         for state in model.initial() {
             if steps.add(model.fingerprint(&state), 0) {
@@ -126,7 +126,7 @@ impl<S: Clone, A> Batch<S, A> {
     }
 
     /// Adds the steps from all parents. Only the marks in `not_yet_found` are recorded.
-    pub fn expand<M: Model<State = S, Action = A>>(&mut self, model: &M, not_yet_found: u64) {
+    pub(crate) fn expand<M: Model<State = S, Action = A>>(&mut self, model: &M, not_yet_found: u64) {
         let parents = std::mem::take(&mut self.parents);
         for state in &parents {
             let parent_fingerprint = nonzero(model.fingerprint(state));
@@ -140,7 +140,7 @@ impl<S: Clone, A> Batch<S, A> {
     }
 
     /// Looks up all candidates, and adds the new ones to `visited`.
-    pub fn look_up(&mut self, visited: &mut Visited) {
+    pub(crate) fn look_up(&mut self, visited: &mut Visited) {
         // Prefetch the table slots. `black_box` keeps the compiler from removing the reads.
         let checksum = self.candidates.iter().fold(0, |all, candidate| all ^ visited.prefetch(candidate.fingerprint));
         std::hint::black_box(checksum);
@@ -152,7 +152,7 @@ impl<S: Clone, A> Batch<S, A> {
     }
 
     /// Builds at most `states_left` of the new states, and checks their properties.
-    pub fn build_and_check<M: Model<State = S, Action = A>>(&mut self, model: &M, states_left: u64) {
+    pub(crate) fn build_and_check<M: Model<State = S, Action = A>>(&mut self, model: &M, states_left: u64) {
         assert!(self.states.is_empty() || self.actions.is_empty(), "a model defers all of its steps or none");
         let count = states_left.min(self.new_candidates.len() as u64) as usize;
         let new_candidates = &self.new_candidates[..count];

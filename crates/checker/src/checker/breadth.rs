@@ -17,7 +17,7 @@ const BATCH_BYTES: u64 = 1 << 16;
 
 /// The states that wait to be expanded, and the paths to them.
 #[derive(Debug)]
-pub struct BreadthFirstFrontier<S> {
+pub(crate) struct BreadthFirstFrontier<S> {
     queue: StateQueue<S>,
     queued_bytes: u64,
     /// The parent of every discovered state, from which paths are reconstructed.
@@ -43,13 +43,13 @@ impl<S> Default for BreadthFirstFrontier<S> {
 impl<S: Clone> BreadthFirstFrontier<S> {
     /// Returns the number of waiting states of the current level.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn remaining_in_level(&self) -> u64 {
+    pub(crate) fn remaining_in_level(&self) -> u64 {
         self.remaining_in_level
     }
 
     /// Estimates how many states to expand so that their successors take `bytes` of memory. `generated` is the number
     /// of steps that the search has generated so far.
-    pub fn batch_size_for(&self, generated: u64, bytes: u64) -> u64 {
+    pub(crate) fn batch_size_for(&self, generated: u64, bytes: u64) -> u64 {
         let expanded_states = self.lineage.parent().max(1);
         let steps_per_state = generated / expanded_states + 1;
         let bytes_per_state = self.queued_bytes / self.queue.waiting().max(1);
@@ -58,7 +58,7 @@ impl<S: Clone> BreadthFirstFrontier<S> {
     }
 
     /// Expands one batch of at most `budget` states. Returns how many it expanded.
-    pub fn advance<M: Model<State = S>>(
+    pub(super) fn advance<M: Model<State = S>>(
         &mut self,
         model: &M,
         results: &mut SearchResults,
@@ -77,7 +77,7 @@ impl<S: Clone> BreadthFirstFrontier<S> {
     }
 
     /// Clears a batch, and moves the next `count` states of the level into it.
-    pub fn fill<M: Model<State = S>>(&mut self, model: &M, batch: &mut Batch<S, M::Action>, count: u64) {
+    pub(super) fn fill<M: Model<State = S>>(&mut self, model: &M, batch: &mut Batch<S, M::Action>, count: u64) {
         batch.clear();
         self.queue.move_into(&mut batch.parents, count as usize);
         self.queued_bytes -= batch.parents.iter().map(|state| model.bytes(state) as u64).sum::<u64>();
@@ -85,7 +85,7 @@ impl<S: Clone> BreadthFirstFrontier<S> {
     }
 
     /// Adds the new states of a checked batch to `results` and to the queue.
-    pub fn merge_batch<A>(&mut self, results: &mut SearchResults, batch: &mut Batch<S, A>) {
+    pub(crate) fn merge_batch<A>(&mut self, results: &mut SearchResults, batch: &mut Batch<S, A>) {
         let has_new_marks = batch.discoveries.iter().any(|discovery| discovery.marks & results.not_yet_found() != 0);
         let has_finding = has_new_marks || !batch.marked_steps.is_empty();
         let exceeds_state_limit = batch.new_candidates.len() as u64 > results.states_left();
@@ -115,7 +115,7 @@ impl<S: Clone> BreadthFirstFrontier<S> {
     }
 
     /// Goes to the next level if the current one is done. The search stops if there is none or if it is too deep.
-    pub fn advance_level(&mut self, results: &mut SearchResults) {
+    pub(crate) fn advance_level(&mut self, results: &mut SearchResults) {
         if self.remaining_in_level > 0 || results.ended.is_some() {
             return;
         }

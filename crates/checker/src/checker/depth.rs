@@ -21,7 +21,7 @@ const ENTRY_OVERHEAD_BYTES: u64 = 8;
 
 /// The frontier of a depth-first search.
 #[derive(Debug)]
-pub struct DepthFirstFrontier<S> {
+pub(crate) struct DepthFirstFrontier<S> {
     stack: Vec<StackEntry<S>>,
     stacked_bytes: u64,
     /// The path to the state that is being expanded, as the ordinal of each step.
@@ -38,7 +38,7 @@ impl<S> Default for DepthFirstFrontier<S> {
 
 impl<S: Clone> DepthFirstFrontier<S> {
     /// Expands the state on top of the stack and returns 1. Returns 0 if that state is too deep or the stack is empty.
-    pub fn advance<M: Model<State = S>>(
+    pub(super) fn advance<M: Model<State = S>>(
         &mut self,
         model: &M,
         results: &mut SearchResults,

@@ -12,7 +12,7 @@ const OVERFLOW_MARKER: u8 = u8::MAX;
 /// The search tree. Parent 0 is a virtual root, whose children are the initial states. State *i*, in the order of
 /// discovery, is parent *i* + 1.
 #[derive(Clone, Debug, Default)]
-pub struct Lineage {
+pub(crate) struct Lineage {
     /// The ordinal of each state, in the order of discovery.
     ordinals: Pages<u8>,
     /// `(state, ordinal)` for the ordinals that are too large for `ordinals`, sorted by state.
@@ -30,7 +30,7 @@ pub struct Lineage {
 impl Lineage {
     /// Adds a child of the current parent, reached by the step with index `ordinal`.
     #[inline]
-    pub fn push(&mut self, ordinal: u32) {
+    pub(super) fn push(&mut self, ordinal: u32) {
         if ordinal >= u32::from(OVERFLOW_MARKER) {
             self.large_ordinals.push((self.ordinals.count(), ordinal));
         }
@@ -40,18 +40,18 @@ impl Lineage {
 
     /// Marks the current parent as fully expanded, and moves on to the next one.
     #[inline]
-    pub fn finish_parent(&mut self) {
+    pub(crate) fn finish_parent(&mut self) {
         self.push_bit(1);
         self.closed_parents += 1;
     }
 
     /// Returns the number of the current parent.
-    pub fn parent(&self) -> u64 {
+    pub(crate) fn parent(&self) -> u64 {
         self.closed_parents
     }
 
     /// Returns the number of states that are not completely expanded.
-    pub fn unexpanded_count(&self) -> u64 {
+    pub(crate) fn unexpanded_count(&self) -> u64 {
         (self.ordinals.count() + 1).saturating_sub(self.closed_parents)
     }
 
@@ -79,7 +79,7 @@ impl Lineage {
     }
 
     /// Returns the ordinals of the steps from the root to `parent`. The first one selects an initial state.
-    pub fn trail(&self, mut parent: u64) -> Vec<u32> {
+    pub(crate) fn trail(&self, mut parent: u64) -> Vec<u32> {
         let mut trail = Vec::new();
         let mut cursor = BackwardCursor::at_end(self);
         while let Some(state) = parent.checked_sub(1) {
@@ -91,7 +91,7 @@ impl Lineage {
     }
 
     /// Returns the memory usage in bytes.
-    pub fn bytes(&self) -> u64 {
+    pub(super) fn bytes(&self) -> u64 {
         self.ordinals.bytes()
             + self.child_counts.bytes()
             + (self.large_ordinals.capacity() * size_of::<(u64, u32)>()) as u64

@@ -30,7 +30,6 @@ const MAX_STATES_AFTER_STEP: u64 = 12_000;
 
 /// Why the valence of a run cannot be computed.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum LookaheadError {
     /// The protocol solves broadcast, which has no decisions.
     #[error("a broadcast decides nothing")]

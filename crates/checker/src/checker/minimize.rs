@@ -8,7 +8,7 @@ use super::shrinker::{Pass, Shrinker};
 
 /// Removes steps, one at a time, until every remaining step is necessary. `failing_prefix` returns the length of the
 /// prefix of a candidate that violates the property, or `None` if the candidate does not violate it.
-pub fn minimize<A: Clone>(steps: &[A], mut failing_prefix: impl FnMut(&[A]) -> Option<usize>) -> Vec<A> {
+pub(crate) fn minimize<A: Clone>(steps: &[A], mut failing_prefix: impl FnMut(&[A]) -> Option<usize>) -> Vec<A> {
     // Removal is the only kind of edit, so the edit type is `()`.
     let passes = || [Pass::backward((), 1)];
     let mut kept = steps.to_vec();

@@ -47,7 +47,6 @@ pub mod walks;
 
 pub use model::{Model, ModelProperty, Path, PropertyKind, Steps};
 pub use observer::{Observer, States, Step};
-pub use replay::replay;
 pub use results::{Bounds, StopReason, StopWhen};
 pub use search::{Order, Progress, Search};
 pub use shrinker::{Pass, Shrinker, halvings};

@@ -5,7 +5,7 @@ const PAGE_BYTES: usize = 1 << 16;
 
 /// A paged list. All pages but the last are full.
 #[derive(Clone, Debug)]
-pub struct Pages<T> {
+pub(crate) struct Pages<T> {
     pages: Vec<Vec<T>>,
 }
 
@@ -20,7 +20,7 @@ impl<T: Copy> Pages<T> {
 
     /// Appends an item.
     #[inline]
-    pub fn push(&mut self, item: T) {
+    pub(super) fn push(&mut self, item: T) {
         match self.pages.last_mut() {
             Some(page) if page.len() < Self::ITEMS_PER_PAGE => page.push(item),
             _ => self.push_to_new_page(item),
@@ -37,19 +37,19 @@ impl<T: Copy> Pages<T> {
     }
 
     /// Returns the item at `index`, if there is one.
-    pub fn get(&self, index: u64) -> Option<T> {
+    pub(super) fn get(&self, index: u64) -> Option<T> {
         let index = index as usize;
         self.pages.get(index / Self::ITEMS_PER_PAGE)?.get(index % Self::ITEMS_PER_PAGE).copied()
     }
 
     /// Returns the number of items.
-    pub fn count(&self) -> u64 {
+    pub(super) fn count(&self) -> u64 {
         let in_full_pages = self.pages.len().saturating_sub(1) * Self::ITEMS_PER_PAGE;
         (in_full_pages + self.pages.last().map_or(0, Vec::len)) as u64
     }
 
     /// Returns the memory usage in bytes.
-    pub fn bytes(&self) -> u64 {
+    pub(super) fn bytes(&self) -> u64 {
         let last_page_bytes = self.pages.last().map_or(0, |page| page.capacity() * size_of::<T>());
         (self.pages.len().saturating_sub(1) * PAGE_BYTES + last_page_bytes) as u64
     }

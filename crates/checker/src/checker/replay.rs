@@ -4,7 +4,7 @@ use super::model::{Model, Path, Steps};
 
 /// Replays a path. `choices[0]` is the index of an initial state, and each later element is an index into the
 /// successors of the state reached so far. Returns `None` if the model has no such path.
-pub fn replay<M: Model>(model: &M, choices: &[u32]) -> Option<Path<M>> {
+pub(crate) fn replay<M: Model>(model: &M, choices: &[u32]) -> Option<Path<M>> {
     let (first, rest) = choices.split_first()?;
     let start = model.initial().into_iter().nth(*first as usize)?;
     let mut path = Path { start, steps: Vec::with_capacity(rest.len()) };

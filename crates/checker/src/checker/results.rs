@@ -67,7 +67,7 @@ impl StopReason {
 }
 
 /// The discovered states that wait to be expanded, in the order of the search.
-pub trait Frontier<S> {
+pub(super) trait Frontier<S> {
     /// Adds a new state, reached from the current state by the step `ordinal`. Returns the new state's depth.
     fn discover(&mut self, ordinal: u32, state: S, bytes: usize) -> u32;
 
@@ -86,7 +86,7 @@ pub trait Frontier<S> {
 
 /// The counters and findings of a search so far.
 #[derive(Debug)]
-pub struct SearchResults {
+pub(super) struct SearchResults {
     /// See [`super::Progress::generated`].
     pub generated: u64,
     /// The number of distinct states.
@@ -107,7 +107,7 @@ pub struct SearchResults {
 
 impl SearchResults {
     /// Creates empty results for a model with the given number of properties.
-    pub fn new(properties: usize, bounds: Bounds, stop_when: StopWhen) -> Self {
+    pub(super) fn new(properties: usize, bounds: Bounds, stop_when: StopWhen) -> Self {
         assert!(properties <= 64, "at most 64 properties");
         let counts = vec![0; properties];
         let trails = vec![None; properties];
@@ -126,23 +126,23 @@ impl SearchResults {
     }
 
     /// Returns the bit mask of the properties found so far.
-    pub fn found(&self) -> u64 {
+    pub(super) fn found(&self) -> u64 {
         self.found
     }
 
     /// Returns the bit mask of the properties not yet found.
-    pub fn not_yet_found(&self) -> u64 {
+    pub(super) fn not_yet_found(&self) -> u64 {
         !self.found
     }
 
     /// Returns the trail to the state or step where `property` was first found.
-    pub fn trail(&self, property: usize) -> Option<&[u32]> {
+    pub(super) fn trail(&self, property: usize) -> Option<&[u32]> {
         self.trails.get(property)?.as_deref()
     }
 
     /// Increments the count of each property in the `marks` of a new state.
     #[inline]
-    pub fn count(&mut self, mut marks: u64) {
+    pub(super) fn count(&mut self, mut marks: u64) {
         while marks != 0 {
             self.counts[marks.trailing_zeros() as usize] += 1;
             // Clear the lowest set bit.
@@ -151,13 +151,13 @@ impl SearchResults {
     }
 
     /// Returns how many more states the bound allows.
-    pub fn states_left(&self) -> u64 {
+    pub(super) fn states_left(&self) -> u64 {
         self.bounds.states - self.unique
     }
 
     /// Merges a checked batch into the results, and moves its new states to `frontier`. Steps are processed in order,
     /// so the step at which a search stops does not depend on the batch size.
-    pub fn merge_batch<S, A>(&mut self, batch: &mut Batch<S, A>, frontier: &mut impl Frontier<S>) {
+    pub(super) fn merge_batch<S, A>(&mut self, batch: &mut Batch<S, A>, frontier: &mut impl Frontier<S>) {
         let generated_before_batch = self.generated;
         let mut new_states = batch.new_states.drain(..).zip(&batch.discoveries);
         // Both lists are sorted by candidate index, so they are consumed as the loop reaches their items.

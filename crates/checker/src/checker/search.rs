@@ -122,7 +122,7 @@ impl<M: Model> Search<M> {
 
     /// Runs like [`Search::run_on`], and periodically reports the progress to `watch`.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn run_watched(&mut self, threads: usize, budget: u64, watch: &(dyn Fn(Progress) + Sync)) -> Progress
+    pub(crate) fn run_watched(&mut self, threads: usize, budget: u64, watch: &(dyn Fn(Progress) + Sync)) -> Progress
     where
         M: Send + Sync,
         M::State: Send,

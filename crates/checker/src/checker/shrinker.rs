@@ -24,7 +24,7 @@ impl<E> Pass<E> {
     }
 
     /// Returns a backward pass over ranges that do not overlap.
-    pub fn backward(edit: E, width: usize) -> Self {
+    pub(crate) fn backward(edit: E, width: usize) -> Self {
         Pass { edit, width, stride: width, backward: true }
     }
 }

@@ -16,7 +16,7 @@ use super::visited::{SHARDS, Visited, VisitedTable, shard};
 use rayon::prelude::*;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-pub const MAX_THREADS: usize = 256;
+pub(crate) const MAX_THREADS: usize = 256;
 /// Each thread gets several batches per round to balance the load, since some batches take longer than others.
 const BATCHES_PER_THREAD: usize = 8;
 /// The approximate size of a batch. It is large, because the threads wait for each other after every phase.
@@ -26,7 +26,7 @@ const BATCH_BYTES: u64 = 1 << 20;
 const PREFETCH_COUNT: usize = 64;
 
 /// The buffers of the worker threads, which are reused in every round.
-pub struct WorkerPool<S, A> {
+pub(crate) struct WorkerPool<S, A> {
     batches: Vec<Batch<S, A>>,
     fingerprints: Vec<ShardedFingerprints>,
 }
@@ -86,7 +86,7 @@ impl ShardedFingerprints {
 
 impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
     /// Allocates the buffers for `threads` threads.
-    pub fn new(threads: usize) -> Self {
+    pub(super) fn new(threads: usize) -> Self {
         let batch_count = threads * BATCHES_PER_THREAD;
         let fingerprints = || ShardedFingerprints { sorted: Vec::new(), ends: [0; SHARDS], is_new: Vec::new() };
         let batches = std::iter::repeat_with(Batch::default).take(batch_count).collect();
@@ -95,7 +95,7 @@ impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
 
     /// Expands up to `budget` states in one round. Returns their number, or `None` if the level is too small for
     /// several threads.
-    pub fn run_round<M: Model<State = S, Action = A> + Sync>(
+    pub(crate) fn run_round<M: Model<State = S, Action = A> + Sync>(
         &mut self,
         model: &M,
         results: &mut SearchResults,

@@ -8,7 +8,7 @@ use crate::checker::model::{Model, ModelProperty, Steps};
 use consensus_protocols::fingerprint::scramble;
 
 /// The maximum number of resource managers that fit into a [`State`].
-pub const MAX_MANAGERS: u32 = 15;
+const MAX_MANAGERS: u32 = 15;
 
 /// The specification, with its number of resource managers.
 #[derive(Clone, Copy, Debug)]

@@ -150,7 +150,7 @@ impl<S: Deref<Target = ClusterModel>> ValenceSearch<S> {
     }
 
     /// Makes the search stop at the first decision. Use this when at most one decision can be reachable.
-    pub fn for_one(mut self) -> Self {
+    pub(crate) fn for_one(mut self) -> Self {
         self.target_count = 1;
         self
     }

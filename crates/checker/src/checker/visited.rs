@@ -2,18 +2,18 @@
 //! eight bytes per state.
 
 /// The number of tables. The top bits of a fingerprint select its table, so threads can fill tables independently.
-pub const SHARDS: usize = 64;
+pub(crate) const SHARDS: usize = 64;
 const SHARD_BITS: u32 = SHARDS.trailing_zeros();
 
 /// Returns the index of the table that holds `fingerprint`.
 #[inline]
-pub fn shard(fingerprint: u64) -> usize {
+pub(crate) fn shard(fingerprint: u64) -> usize {
     (fingerprint >> (64 - SHARD_BITS)) as usize
 }
 
 /// A set of fingerprints.
 #[derive(Clone, Debug)]
-pub struct Visited {
+pub(super) struct Visited {
     tables: Vec<VisitedTable>,
 }
 
@@ -26,25 +26,25 @@ impl Default for Visited {
 impl Visited {
     /// Adds a fingerprint other than 0. Returns whether it is new.
     #[inline]
-    pub fn insert(&mut self, fingerprint: u64) -> bool {
+    pub(super) fn insert(&mut self, fingerprint: u64) -> bool {
         self.tables[shard(fingerprint)].insert(fingerprint)
     }
 
     /// Prefetches the bucket of `fingerprint` by reading a word from it. Prefetching many buckets in a row lets their
     /// cache misses overlap; otherwise each lookup would wait for the previous one.
     #[inline]
-    pub fn prefetch(&self, fingerprint: u64) -> u64 {
+    pub(crate) fn prefetch(&self, fingerprint: u64) -> u64 {
         self.tables[shard(fingerprint)].prefetch(fingerprint)
     }
 
     /// Returns the tables, which threads can fill at the same time.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn tables(&mut self) -> &mut [VisitedTable] {
+    pub(crate) fn tables(&mut self) -> &mut [VisitedTable] {
         &mut self.tables
     }
 
     /// Returns the memory usage in bytes.
-    pub fn bytes(&self) -> u64 {
+    pub(super) fn bytes(&self) -> u64 {
         self.tables.iter().map(|table| (table.buckets.capacity() * size_of::<Bucket>()) as u64).sum()
     }
 }
@@ -76,7 +76,7 @@ impl Bucket {
 /// into the next one with room, without wrapping around. The hash preserves order, so rehashing is one sequential pass.
 /// That makes it cheap to grow by only a quarter, which keeps the table at least 70 % full.
 #[derive(Clone, Debug)]
-pub struct VisitedTable {
+pub(crate) struct VisitedTable {
     /// The home buckets, followed by a few overflow buckets.
     buckets: Vec<Bucket>,
     home_buckets: u64,
@@ -109,13 +109,13 @@ impl VisitedTable {
 
     /// See [`Visited::prefetch`].
     #[inline]
-    pub fn prefetch(&self, fingerprint: u64) -> u64 {
+    pub(crate) fn prefetch(&self, fingerprint: u64) -> u64 {
         self.buckets[self.home_bucket(fingerprint)].0[0]
     }
 
     /// Adds a fingerprint other than 0. Returns whether it is new.
     #[inline]
-    pub fn insert(&mut self, fingerprint: u64) -> bool {
+    pub(super) fn insert(&mut self, fingerprint: u64) -> bool {
         let mut index = self.home_bucket(fingerprint);
         while let Some(bucket) = self.buckets.get_mut(index) {
             if bucket.count(fingerprint) > 0 {

@@ -14,7 +14,7 @@ use consensus_simulation::sorting::CompactSort;
 const RANDOM_STREAM: u64 = 0x6d65_6d62_6572_7302;
 
 /// Adds membership changes to one scenario in four. `healed_at` is the time at which the temporary faults end.
-pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
+pub(crate) fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
     let mut random = Random::stream(seed, RANDOM_STREAM);
 
     if !scenario.protocol.can_change_members() || scenario.nodes < 2 || random.below(4) > 0 {

@@ -20,7 +20,7 @@ const REQUEST_WINDOW_MS: u64 = 5_000;
 
 /// Adds permanent faults to one scenario in three, and gives half of those FIFO links. `healed_at` is the time in µs at
 /// which all temporary faults end.
-pub fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
+pub(crate) fn add(scenario: &mut Scenario, healed_at: u64, seed: u64) {
     let mut random = Random::stream(seed, RANDOM_STREAM);
     let protocol = scenario.protocol;
     if protocol.timing == TimingModel::Synchronous || scenario.nodes < 3 || random.below(3) > 0 {

@@ -13,7 +13,7 @@ use consensus_simulation::english::pluralize;
 
 /// Check the message log of your own Raft implementation, and report the first event that breaks a rule
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// One log file for the cluster or one per node (optionally gzipped), or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath, required = true)]
     files: Vec<String>,
@@ -26,7 +26,7 @@ pub struct Arguments {
     json: bool,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let names = parse_name_mappings(&arguments.names)?;
     let progress = StatusLine::spinner("reading the log");
     let log = read_log(&arguments.files, names)?;

@@ -30,7 +30,7 @@ const SEARCH_BOUNDS: &str = "Bounds on the search";
 
 /// Search all runs of a scenario, within given bounds, for a property violation
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
     /// Run the scenario up to this event, and start the search from there
@@ -162,7 +162,7 @@ fn parse_nodes(list: &str) -> Result<NodeSet> {
     list.split(',').map(parse_node).collect::<Option<_>>().context("expected nodes, as 0,2")
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
     let scenario = recording.scenario.clone();
     if let Some(count) = arguments.walks.walks {

@@ -7,12 +7,12 @@ use clap_complete::Shell;
 
 /// Print a shell script that enables tab completion of commands and options
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The shell
     shell: Shell,
 }
 
-pub fn run(arguments: Arguments, mut definition: clap::Command) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments, mut definition: clap::Command) -> Result<Exit> {
     // The generator panics if a write fails, so it writes into memory.
     let mut script = Vec::new();
     let program = definition.get_name().to_owned();

@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 /// Print the earlier events that led to a given event
 #[derive(clap::Args)]
 #[command(override_usage = "consensus explain <FILE|LINK> --event <N>")]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
     /// The event to explain, counting from 0
@@ -17,7 +17,7 @@ pub struct Arguments {
     event: Option<u32>,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let event = arguments.event.context("--event: expected the number of an event")?;
     let session = arguments.source.session()?;
     let last_event = session.world().events().saturating_sub(1);

@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 
 /// Draw a run as a figure or as slides, in SVG, PNG, PDF or Mermaid format
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
     /// The kind of figure. "rows" shows each node's state at one moment, "spacetime" shows the messages between nodes
@@ -131,7 +131,7 @@ enum Axis {
     Steps,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let format = match (arguments.format, &arguments.output) {
         (Some(format), _) => format,
         (None, Some(path)) => Format::from_extension(path)?,

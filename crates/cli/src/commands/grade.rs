@@ -18,7 +18,7 @@ use consensus_teaching::marks::{Submissions, columns, report, terminal};
 
 /// Grade one student's answer to a challenge, or the answers of a whole class
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The challenge, practice set or course file
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: String,
@@ -76,7 +76,7 @@ pub struct Arguments {
     answer_column: Vec<String>,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let homework = input::read_homework(&arguments.file)?;
     let student = arguments.student.as_deref().map(Student::new).transpose()?;
     match (&arguments.source, &arguments.submissions, arguments.solution) {

@@ -14,7 +14,7 @@ use consensus_teaching::homework::{ClassList, Handout};
 
 /// Print a copy of a challenge or course for students, with the solutions removed
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The challenge, course or practice set file, or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: String,
@@ -33,7 +33,7 @@ pub struct Arguments {
     id_column: Option<String>,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let source = input::read_homework(&arguments.file)?;
     let file_name = input::display_name(&arguments.file);
     if arguments.link {

@@ -8,12 +8,12 @@ use consensus_simulation::report;
 
 /// Print a run's history of client operations as JSON lines
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let session = arguments.source.session()?;
     print(report::history(session.world()).trim_end())?;
     input::warn_of_remaining_steps(session.world());

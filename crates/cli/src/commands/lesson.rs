@@ -24,14 +24,14 @@ use serde_json::Value;
 
 /// Validate lessons, challenges and courses by simulating their runs and solutions
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The lesson, challenge, practice set or course files, or - for standard input
     #[arg(value_name = "FILE", required = true, value_hint = clap::ValueHint::FilePath)]
     files: Vec<String>,
 }
 
 /// Checks every file, even if an earlier one has an error.
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let mut exit = Exit::Success;
     for path in &arguments.files {
         let name = input::display_name(path);

@@ -18,7 +18,7 @@ const STEPS_PER_UPDATE: u64 = 1_000_000;
 
 /// Check whether a history of client operations is linearizable
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The history file (JSON, EDN, text columns or a log, optionally gzipped), or - for standard input
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: String,
@@ -34,7 +34,7 @@ pub struct Arguments {
     max_steps: u64,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let name = input::display_name(&arguments.file);
     let bytes = input::read_bytes(&arguments.file, MAX_BYTES)?;
     let progress = StatusLine::spinner("reading the history");

@@ -10,7 +10,7 @@ use consensus_simulation::scenario::{bounds, link};
 
 /// Print a link that opens a scenario in the playground
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
     /// Make the link open the run at this time, in milliseconds, instead of at the scenario's `opens_at_ms`
@@ -18,7 +18,7 @@ pub struct Arguments {
     at_ms: Option<u64>,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let mut recording = arguments.source.recording()?;
     // A cursor (the event at which an existing link opens) takes precedence over the scenario's opening time.
     let opens_at_us = if recording.cursor.is_none() { recording.scenario.opens_at_us } else { None };

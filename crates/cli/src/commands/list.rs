@@ -8,13 +8,13 @@ use consensus_simulation::scenario::library;
 
 /// Print all protocols with their variants, settings and properties as JSON
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// Print the names and titles of the shipped scenarios instead
     #[arg(long)]
     scenarios: bool,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     if !arguments.scenarios {
         print(catalogue::json())?;
         return Ok(Exit::Success);

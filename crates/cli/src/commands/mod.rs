@@ -23,7 +23,7 @@ use crate::exit::{Check, Exit};
 use anyhow::Result;
 
 #[derive(clap::Subcommand)]
-pub enum Command {
+pub(crate) enum Command {
     Run(Check<run::Arguments>),
     Check(Check<check::Arguments>),
     Link(link::Arguments),
@@ -46,7 +46,7 @@ pub enum Command {
 
 impl Command {
     /// Runs the command. `definition` builds clap's definition of the program, which only `completions` needs.
-    pub fn run(self, definition: impl FnOnce() -> clap::Command) -> Result<Exit> {
+    pub(crate) fn run(self, definition: impl FnOnce() -> clap::Command) -> Result<Exit> {
         match self {
             Command::Run(check) => check.run(run::run),
             Command::Check(check) => check.run(check::run),

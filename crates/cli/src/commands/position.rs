@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 /// Check whether a state written as text (Raft logs, Paxos acceptors or a broadcast diagram) can occur, and what it
 /// implies
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// A text file that describes the state, a playground link to the state (or a file containing one), or - for
     /// standard input
     #[arg(value_name = "FILE|LINK", value_hint = clap::ValueHint::FilePath)]
@@ -51,7 +51,7 @@ enum ImageFormat {
     Pdf,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let (name, text) = read_source(&arguments.source)?;
     let report = match Report::of(&text) {
         Ok(report) => report,

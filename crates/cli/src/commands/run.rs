@@ -23,7 +23,7 @@ const EVENTS_PER_UPDATE: u32 = 10_000;
 
 /// Run a scenario and print the report as JSON
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
     /// Print a short report of about 25 lines, with counts instead of lists
@@ -42,7 +42,7 @@ pub struct Arguments {
     at: Option<usize>,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
     let max_events = recording.cursor;
     let mut world = Session::initial_world(recording)?;

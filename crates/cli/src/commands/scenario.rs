@@ -13,7 +13,7 @@ const ADVICE: &str = "To keep the run exactly, save its link in a file, which th
 
 /// Print a run as a scenario file
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
     /// Leave out the changes that were made on the page, such as crashes and commands
@@ -21,7 +21,7 @@ pub struct Arguments {
     without_changes: bool,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let mut recording = arguments.source.recording()?;
     if recording.cursor.is_some_and(|events| events > 0) {
         // Make the scenario open at the same moment as the recording, rounded up to a whole millisecond.

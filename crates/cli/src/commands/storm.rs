@@ -18,7 +18,7 @@ use consensus_simulation::simulation::EndReason;
 
 /// Run one scenario on several protocols and compare them in a table
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
     /// The log replication protocols to compare, separated by commas [default: multi-paxos, raft, zab and vr, plus pbft
@@ -27,7 +27,7 @@ pub struct Arguments {
     protocols: Option<String>,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let source = input::display_name(&arguments.source.source);
     let recording = arguments.source.recording()?;
     // The faults and commands that a link has recorded become steps of the script.

@@ -23,7 +23,7 @@ const MAX_INCONCLUSIVE_NOTICES: u64 = 5;
 /// Run random scenarios with faults and print those that fail
 #[derive(clap::Args)]
 #[command(override_usage = "consensus swarm --protocol <P> [OPTIONS]")]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The id of the protocol; see `consensus list`
     #[arg(long, value_name = "P")]
     protocol: Option<String>,
@@ -57,7 +57,7 @@ struct SeedOutcome {
     inconclusive_property: Option<&'static str>,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let protocol = find_protocol(arguments.protocol.as_deref())?;
     let variant = find_variant(protocol, &arguments.variant)?;
     let Totals { runs, events, failures, inconclusive } = run_seeds(protocol, variant, &arguments)?;

@@ -10,12 +10,12 @@ use consensus_simulation::trace::JsonLines;
 
 /// Print every event of a run, with its messages and their fields, as JSON lines
 #[derive(clap::Args)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
 }
 
-pub fn run(arguments: Arguments) -> Result<Exit> {
+pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
     // A shared link has a cursor, which is the number of events to replay. Without one, trace the whole run.
     let max_events = recording.cursor.and_then(|event| event.try_into().ok()).unwrap_or(u32::MAX);

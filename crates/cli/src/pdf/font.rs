@@ -23,7 +23,7 @@ const RIGHT_TO_LEFT: [RangeInclusive<char>; 3] =
     ['\u{590}'..='\u{8ff}', '\u{fb1d}'..='\u{fdff}', '\u{fe70}'..='\u{fefc}'];
 
 /// A font, and the characters that have been encoded with it so far.
-pub struct Font {
+pub(super) struct Font {
     name: &'static str,
     file: &'static [u8],
     used: BTreeMap<char, EncodedChar>,
@@ -39,16 +39,16 @@ struct EncodedChar {
 }
 
 impl Font {
-    pub fn regular() -> Font {
+    pub(super) fn regular() -> Font {
         Font { name: "DejaVuSans", file: dejavu::sans::regular(), used: BTreeMap::new() }
     }
 
-    pub fn bold() -> Font {
+    pub(super) fn bold() -> Font {
         Font { name: "DejaVuSans-Bold", file: dejavu::sans::bold(), used: BTreeMap::new() }
     }
 
     /// Returns the codes of `text`, and its width as a multiple of the font's size.
-    pub fn encode(&mut self, text: impl Iterator<Item = char>) -> (Vec<u8>, f32) {
+    pub(super) fn encode(&mut self, text: impl Iterator<Item = char>) -> (Vec<u8>, f32) {
         let font = FontRef::new(self.file).expect("a built-in font");
         let charmap = font.charmap();
         let metrics = font.glyph_metrics(Size::new(1000.0), LocationRef::default());
@@ -68,7 +68,7 @@ impl Font {
     }
 
     /// Returns the characters that appear as empty boxes, or in the wrong order.
-    pub fn unsupported_characters(&self) -> impl Iterator<Item = char> {
+    pub(super) fn unsupported_characters(&self) -> impl Iterator<Item = char> {
         let is_right_to_left = |character: &char| RIGHT_TO_LEFT.iter().any(|script| script.contains(character));
         self.used
             .iter()
@@ -77,7 +77,7 @@ impl Font {
     }
 
     /// Writes the font as the object `id`, with the glyphs that were used.
-    pub fn embed(&self, file: &mut File, id: Ref) -> Result<()> {
+    pub(super) fn embed(&self, file: &mut File, id: Ref) -> Result<()> {
         // Build the table from codes to the subset's glyph IDs. Code 0 is unused.
         let mut characters = Vec::from_iter(self.used.values());
         characters.sort_by_key(|encoded| encoded.code);

@@ -43,7 +43,7 @@ impl File {
 }
 
 /// Returns a PDF file with one page per figure, and a warning if some of the text cannot be displayed.
-pub fn write(documents: &[Document], title: &str) -> Result<(Vec<u8>, Option<String>)> {
+pub(crate) fn write(documents: &[Document], title: &str) -> Result<(Vec<u8>, Option<String>)> {
     let mut file = File { pdf: Pdf::new(), object_count: 0 };
     let [catalog, page_tree, information, regular, bold] = [(); 5].map(|()| file.reserve());
     let mut fonts = [Font::regular(), Font::bold()];

@@ -9,15 +9,15 @@ use consensus_views::text::printable;
 use pdf_writer::{Content, Name, Str};
 
 /// The names of the regular and the bold font among the resources of a page.
-pub const FONTS: [Name<'_>; 2] = [Name(b"Regular"), Name(b"Bold")];
+pub(super) const FONTS: [Name<'_>; 2] = [Name(b"Regular"), Name(b"Bold")];
 /// The names and opacities of the graphics states for dimmed shapes and for shaded areas.
-pub const OPACITIES: [(Name<'_>, f32); 2] = [(Name(b"Faint"), FAINT as f32), (Name(b"Shade"), SHADE as f32)];
+pub(super) const OPACITIES: [(Name<'_>, f32); 2] = [(Name(b"Faint"), FAINT as f32), (Name(b"Shade"), SHADE as f32)];
 
 /// The distance from an end point to its control point in the Bézier curve that approximates a unit quarter circle.
 const BEZIER_KAPPA: f32 = 0.552_284_8;
 
 /// Returns the content stream of a page. `scale` is the size of a pixel in points.
-pub fn content(document: &Document, scale: f32, fonts: &mut [Font; 2]) -> Vec<u8> {
+pub(super) fn content(document: &Document, scale: f32, fonts: &mut [Font; 2]) -> Vec<u8> {
     let mut painter = Painter { content: Content::new(), fonts };
     // Flip the y axis, which points down in a figure and up in PDF. The miter limit is SVG's default.
     painter.content.transform([scale, 0.0, 0.0, -scale, 0.0, scale * document.height as f32]).set_miter_limit(4.0);

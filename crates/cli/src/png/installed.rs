@@ -10,7 +10,7 @@ const PIXELS_PER_INCH: f64 = 96.0;
 const MM_PER_INCH: f64 = 25.4;
 
 /// Returns the bytes of the PNG file.
-pub fn render(svg: &str) -> Result<Vec<u8>> {
+pub(crate) fn render(svg: &str) -> Result<Vec<u8>> {
     match convert(svg) {
         Ok(output) if output.status.success() => Ok(output.stdout),
         Ok(output) => bail!("rsvg-convert: {}", String::from_utf8_lossy(&output.stderr).trim()),

@@ -9,4 +9,4 @@ mod installed;
 #[cfg(feature = "png")]
 pub use built_in::render;
 #[cfg(not(feature = "png"))]
-pub use installed::render;
+pub(crate) use installed::render;

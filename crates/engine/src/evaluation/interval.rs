@@ -2,7 +2,6 @@
 
 /// A continuous interval of simulated time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Interval {
     /// The start time, in µs.
     pub from_us: u64,
@@ -21,7 +20,6 @@ impl Interval {
 
 /// The longest and the current interval in which a condition holds, clipped to the condition's time window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Intervals {
     /// The longest interval so far, which may still be open. The earliest one wins a tie.
     pub longest: Option<Interval>,

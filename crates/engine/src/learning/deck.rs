@@ -18,7 +18,7 @@ use consensus_simulation::scenario::{Scenario, link};
 /// The field of a collection that lists the slides.
 pub(super) const SLIDES_FIELD: &str = "scenarios";
 /// The largest number of slides.
-pub const MAX_SLIDES: usize = 200;
+const MAX_SLIDES: usize = 200;
 
 /// What a slide shows.
 #[derive(Clone, Debug, PartialEq, Eq)]

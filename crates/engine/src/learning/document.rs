@@ -27,7 +27,6 @@ pub enum Document {
 
 /// The lessons and challenges that a learner has completed, as the page saves them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Progress {
     /// The ids of the finished lessons.
     pub lessons: Vec<String>,

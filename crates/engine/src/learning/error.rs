@@ -10,7 +10,6 @@ use thiserror::Error;
 
 /// Why a lesson, a challenge, a collection or another teaching file cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum DocumentError {
     /// The file is too large.
     #[error(transparent)]
@@ -61,7 +60,6 @@ impl DocumentError {
 
 /// The cause of a [`DocumentError::Rule`].
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum DocumentProblem {
     /// No built-in scenario has this name.
     #[error("no scenario of the playground is called {name:?}")]
@@ -97,7 +95,6 @@ pub enum DocumentProblem {
 
 /// Why the reference solution of a challenge or a lesson step is unavailable or wrong.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum SolutionError {
     /// The protocol rejects the scenario's settings.
     #[error(transparent)]
@@ -125,7 +122,6 @@ pub enum SolutionError {
 /// A lesson step that does not work when it is played.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("steps[{step}].{cause}")]
-#[non_exhaustive]
 pub struct LessonError {
     /// The index of the step.
     pub step: usize,
@@ -135,7 +131,6 @@ pub struct LessonError {
 
 /// The cause of a [`LessonError`].
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum LessonProblem {
     /// The protocol rejects the scenario's settings.
     #[error("scenario: {0}")]
@@ -165,7 +160,6 @@ pub enum LessonProblem {
 
 /// Why the claim that a challenge is impossible cannot be checked.
 #[derive(Debug, Error)]
-#[non_exhaustive]
 pub enum ClaimError {
     /// The request for the checker is invalid.
     #[error(transparent)]

@@ -27,7 +27,7 @@ pub mod grade;
 pub mod help;
 mod language;
 pub mod lesson;
-pub mod personal;
+pub(crate) mod personal;
 pub mod practice;
 pub mod rescue;
 pub mod solution;

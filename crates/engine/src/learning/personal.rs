@@ -8,14 +8,13 @@ use consensus_simulation::scenario::json::unsigned;
 use serde_json::Value;
 
 /// The number of instances that `"personal": true` selects. It must never change, because marks depend on it.
-pub const INSTANCES: u64 = 500;
+const INSTANCES: u64 = 500;
 
 /// The maximum number of instances.
-pub const MAX_INSTANCES: u64 = 10_000;
+const MAX_INSTANCES: u64 = 10_000;
 
 /// The instances of a personal challenge. They differ in the seed of their scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Personal {
     /// The number of instances, at least two.
     pub instances: u64,

@@ -44,7 +44,6 @@ const FIELDS: &[&str] = &["$schema", "version", "id", "title", "questions", "pas
 
 /// Practice questions as homework. The set names their kinds, and each student gets different questions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PracticeSet {
     /// The permanent identifier. Changing it changes the generated questions.
     pub id: String,

@@ -54,7 +54,6 @@ impl Stroke {
 
 /// How a shape is painted.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Style {
     pub fill: Option<Ink>,
     pub stroke: Option<Stroke>,

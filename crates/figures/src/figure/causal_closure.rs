@@ -27,7 +27,7 @@ impl Excerpt {
     /// Adds the causes of everything in the excerpt. With `may_extend_end`, also completes its last rounds.
     ///
     /// Returns a world whose trace covers the extended excerpt, and the messages to draw.
-    pub fn close(
+    pub(crate) fn close(
         &mut self,
         session: &Session,
         beats: &[Beat],
@@ -89,7 +89,7 @@ impl Excerpt {
 
     /// Replaces the content with the events of `exchange`, the `drawn` messages, and the marks that belong to them. A
     /// mark annotates an event such as a timeout, a fault or a delivery.
-    pub fn set_content(
+    pub(crate) fn set_content(
         &mut self,
         transcript: &Transcript,
         milestones: &Milestones,
@@ -122,7 +122,7 @@ impl Excerpt {
 }
 
 /// Returns the index of the first fault or violation at or after event `first`, or else the number of events.
-pub fn next_fault_or_violation(world: &World, first: u32) -> u32 {
+pub(crate) fn next_fault_or_violation(world: &World, first: u32) -> u32 {
     let mut later = world.trace().milestones.iter().filter(|milestone| milestone.event >= first);
     let next = later.find(|milestone| matches!(milestone.kind, MilestoneKind::Fault | MilestoneKind::Violated { .. }));
     next.map_or(world.events(), |milestone| milestone.event)

@@ -58,7 +58,7 @@ const FULL_DETAIL_LIMIT: Density = Density { strips: 3, messages: 150, detours: 
 const MAX_EXPLANATIONS: usize = 2;
 
 /// The episodes of a run.
-pub struct Episodes {
+pub(super) struct Episodes {
     transcript: Transcript,
     milestones: Milestones,
     /// The events that have been read, up to the first fault after the moment of the figure.
@@ -112,7 +112,7 @@ struct Placeholder {
 
 impl Episodes {
     /// Finds the episodes up to the cursor. Without an explicit end, the last ones may continue past the cursor.
-    pub fn of(session: &Session, has_explicit_end: bool) -> Episodes {
+    pub(super) fn of(session: &Session, has_explicit_end: bool) -> Episodes {
         let present = session.world();
         let recent = Episodes::before(session, present.events(), has_explicit_end);
         if !recent.all.is_empty() || recent.events.start == 0 {
@@ -159,12 +159,12 @@ impl Episodes {
     }
 
     /// Returns a world whose trace covers all episodes.
-    pub fn world(&self) -> &World {
+    pub(super) fn world(&self) -> &World {
         self.transcript.world()
     }
 
     /// Returns the excerpt of the episode at `index`, and the messages to draw.
-    pub fn excerpt(&self, session: &Session, index: usize, filter: &Filter<'_>) -> (Excerpt, Exchange) {
+    pub(crate) fn excerpt(&self, session: &Session, index: usize, filter: &Filter<'_>) -> (Excerpt, Exchange) {
         let episode = &self.all[index];
         let world = self.world();
         let bare = filter.options.bare;

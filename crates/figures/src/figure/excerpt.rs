@@ -29,7 +29,7 @@ const MAX_FAULTS_PER_SENTENCE: usize = 6;
 const MAX_FULL_BEATS: usize = 18;
 
 /// The user's choice of messages to draw.
-pub struct Filter<'a> {
+pub(super) struct Filter<'a> {
     pub options: &'a Options,
     /// The indices of the selected message kinds; `None` for all kinds.
     pub kinds: Option<&'a [u8]>,
@@ -48,7 +48,7 @@ impl Filter<'_> {
         self.wants_kind(message) && (wants_heartbeat || !message.heartbeat)
     }
 
-    pub fn wants_kind(&self, message: &Message) -> bool {
+    pub(crate) fn wants_kind(&self, message: &Message) -> bool {
         if let Some(kinds) = self.kinds {
             return kinds.contains(&message.record.kind);
         }
@@ -60,7 +60,7 @@ impl Filter<'_> {
 
 /// A sentence about one event, which is yet to be numbered.
 #[derive(Clone)]
-pub struct Remark {
+pub(super) struct Remark {
     pub event: u32,
     pub node: NodeId,
     pub sentence: String,
@@ -68,7 +68,7 @@ pub struct Remark {
 
 /// A part of a run that ends at or before its cursor.
 #[derive(Default)]
-pub struct Excerpt {
+pub(super) struct Excerpt {
     pub content: Content,
     /// The beginning and the end, µs.
     pub times: (u64, u64),
@@ -90,7 +90,7 @@ pub struct Excerpt {
 
 impl Excerpt {
     /// Reads a range of `session`. `now_us` is the time of the cursor, µs.
-    pub fn of(session: &Session, extent: &Extent, now_us: u64, filter: &Filter<'_>) -> Excerpt {
+    pub(super) fn of(session: &Session, extent: &Extent, now_us: u64, filter: &Filter<'_>) -> Excerpt {
         let world = session.world();
         let bare = filter.options.bare;
         let Extent { events, beats, .. } = extent;
@@ -185,7 +185,7 @@ impl Excerpt {
     }
 
     /// Removes all messages if there are too many to draw.
-    pub fn limit_messages(&mut self) {
+    pub(crate) fn limit_messages(&mut self) {
         self.is_crowded |= self.content.messages.len() > MAX_MESSAGES;
         if self.is_crowded {
             self.content.messages.clear();
@@ -195,7 +195,7 @@ impl Excerpt {
     }
 
     /// Leaves out who leads, what is delivered, and what is violated.
-    pub fn conceal_outcome(&mut self) {
+    pub(crate) fn conceal_outcome(&mut self) {
         let reveals_outcome =
             |mark: &Mark| matches!(mark.kind, MarkKind::Elected | MarkKind::Delivery | MarkKind::Violation);
         self.content.marks.retain(|mark| !reveals_outcome(mark));
@@ -203,7 +203,7 @@ impl Excerpt {
     }
 
     /// Marks the violation that the page currently reports. The milestones contain only the first one of a run.
-    pub fn mark_broken_guarantee(&mut self, world: &World) {
+    pub(crate) fn mark_broken_guarantee(&mut self, world: &World) {
         self.broken = BrokenGuarantee::of(world).filter(|broken| self.content.events.contains(&broken.event));
         let Some(BrokenGuarantee { name, event, .. }) = self.broken else { return };
         let node = world.trace().events[event as usize].node;
@@ -213,7 +213,7 @@ impl Excerpt {
     }
 
     /// Builds the numbered sentences from the beats, the remarks, and the faults that no beat mentions.
-    pub fn number_sentences(&mut self, world: &World, beats: &[Beat]) {
+    pub(crate) fn number_sentences(&mut self, world: &World, beats: &[Beat]) {
         self.sentences.clear();
         self.content.headings.clear();
         let trace = world.trace();
@@ -281,7 +281,12 @@ impl Excerpt {
 
 /// Describes the messages that are `left_out`. `others` names those that are not heartbeats, in the forms for the start
 /// and for the middle of a sentence.
-pub fn describe_omitted(world: &World, left_out: &[&Message], drawn: &[Message], others: [&str; 2]) -> Option<String> {
+pub(crate) fn describe_omitted(
+    world: &World,
+    left_out: &[&Message],
+    drawn: &[Message],
+    others: [&str; 2],
+) -> Option<String> {
     let heartbeats = || left_out.iter().filter(|message| message.heartbeat);
     // In a broadcast, link-level acknowledgements are classified as heartbeats, but need their own name.
     let are_link_acks =
@@ -296,7 +301,7 @@ pub fn describe_omitted(world: &World, left_out: &[&Message], drawn: &[Message],
 }
 
 /// Describes the leader and the active faults in `world`, if there are any.
-pub fn describe_initial_state(world: &World) -> Option<String> {
+pub(crate) fn describe_initial_state(world: &World) -> Option<String> {
     let cluster = Cluster::of(&Perspective::everything(world), world.now());
     let mut states = Vec::new();
     if cluster.divided() {

@@ -12,11 +12,11 @@ const SEARCHED_EVENTS: u32 = 4000;
 /// The length of the range if no beat is found.
 const RECENT_EVENTS: u32 = 40;
 /// A longer range is not replayed, so it has no beats and no messages.
-pub const MAX_REPLAYED_EVENTS: usize = 20_000;
+pub(crate) const MAX_REPLAYED_EVENTS: usize = 20_000;
 
 /// The beginning of a range.
 #[derive(Clone, Copy)]
-pub enum Beginning {
+pub(super) enum Beginning {
     /// A moment that the user has given.
     Chosen(Moment),
     /// The first event of the part of the run that a scenario demonstrates.
@@ -26,7 +26,7 @@ pub enum Beginning {
 }
 
 /// A range of a run that ends at or before its cursor.
-pub struct Extent {
+pub(super) struct Extent {
     pub events: Range<u32>,
     /// The beginning and the end, µs.
     pub times: (u64, u64),
@@ -39,7 +39,7 @@ pub struct Extent {
 
 impl Extent {
     /// Returns the range from `beginning` to the cursor. `now_us` is the time of the cursor, µs.
-    pub fn of(session: &Session, beginning: Beginning, now_us: u64) -> Extent {
+    pub(super) fn of(session: &Session, beginning: Beginning, now_us: u64) -> Extent {
         let events = &session.world().trace().events;
         let (start, start_time) = match beginning {
             Beginning::Chosen(Moment::Time(at)) => (events.partition_point(|event| event.at < at) as u32, at),

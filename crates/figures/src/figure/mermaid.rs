@@ -15,7 +15,7 @@ const MAX_BYTES: usize = 50_000;
 
 /// Returns the diagram's source text, or an error if it is too long. A `bare` diagram, for an exam, does not name the
 /// run.
-pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Result<String, FigureError> {
+pub(super) fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Result<String, FigureError> {
     let scenario = world.scenario();
     let content = &excerpt.content;
     let mut diagram = "sequenceDiagram\n".to_owned();

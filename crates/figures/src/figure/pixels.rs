@@ -16,7 +16,7 @@ pub fn point((x, y): At) -> Point {
 }
 
 /// Returns the pixel that is nearest to a point.
-pub fn nearest(point: Point) -> At {
+pub(crate) fn nearest(point: Point) -> At {
     (point.x.round() as i32, point.y.round() as i32)
 }
 
@@ -30,12 +30,12 @@ pub fn rect(drawing: &mut Drawing, (x, y): At, (width, height): At, radius: i32,
     add(drawing, Form::Box(area, radius.into()), style);
 }
 
-pub fn circle(drawing: &mut Drawing, centre: At, radius: i32, style: Style) {
+pub(crate) fn circle(drawing: &mut Drawing, centre: At, radius: i32, style: Style) {
     add(drawing, Form::Circle(point(centre), radius.into()), style);
 }
 
 /// Draws a hexagon with a corner at the top. Its corners lie between pixels.
-pub fn hexagon(drawing: &mut Drawing, centre: At, radius: i32, style: Style) {
+pub(crate) fn hexagon(drawing: &mut Drawing, centre: At, radius: i32, style: Style) {
     drawing.add(Form::Path(Path::hexagon(point(centre), radius.into())), style);
 }
 
@@ -43,12 +43,12 @@ pub fn line(drawing: &mut Drawing, from: At, to: At, stroke: Stroke) {
     add(drawing, Form::Line(point(from), point(to)), Style::stroked(stroke));
 }
 
-pub fn path(drawing: &mut Drawing, start: At, segments: &[Segment], stroke: Stroke) {
+pub(crate) fn path(drawing: &mut Drawing, start: At, segments: &[Segment], stroke: Stroke) {
     add(drawing, Form::Path(Path { start: point(start), segments: segments.to_vec() }), Style::stroked(stroke));
 }
 
 /// Draws an × that extends `arm` pixels from its centre along each axis.
-pub fn cross(drawing: &mut Drawing, centre: At, arm: i32, stroke: Stroke) {
+pub(crate) fn cross(drawing: &mut Drawing, centre: At, arm: i32, stroke: Stroke) {
     add(drawing, Form::Path(Path::cross(point(centre), arm.into())), Style::stroked(stroke));
 }
 

@@ -26,7 +26,7 @@ const MAX_MESSAGES: usize = 90;
 ///
 /// The cursor of `session` must be at the end of the scenario's point. The range does not depend on the user's options,
 /// so that an exam figure covers the same range as its solution.
-pub fn extent(session: &Session, opening: u32) -> (Extent, Option<Sheet>) {
+pub(crate) fn extent(session: &Session, opening: u32) -> (Extent, Option<Sheet>) {
     let Some((without_causes, sheet)) = longest_fitting(session, opening) else {
         return (extent_from(session, opening), None);
     };
@@ -77,7 +77,7 @@ fn longest_fitting(session: &Session, opening: u32) -> Option<(Extent, Sheet)> {
 }
 
 /// Returns the range of all events that can matter for the point, whether or not it fits on a page.
-pub fn whole(session: &Session, opening: u32) -> Extent {
+pub(crate) fn whole(session: &Session, opening: u32) -> Extent {
     Extent::of(session, Beginning::Point(earliest_relevant_event(session, opening)), session.world().now())
 }
 

@@ -66,7 +66,7 @@ pub struct Sheet {
 impl Sheet {
     /// Adds a note that says which nodes are Byzantine, which nodes hear which of their two versions, and whether the
     /// protocol tolerates that.
-    pub fn add_byzantine_note(&mut self, world: &World) {
+    pub(crate) fn add_byzantine_note(&mut self, world: &World) {
         let is_fact = |claim: &ByzantineClaim| {
             !matches!(claim, ByzantineClaim::Replaced { .. } | ByzantineClaim::CannotFork { .. })
         };
@@ -86,12 +86,12 @@ impl Sheet {
     }
 
     /// Returns the height of a drawing for a page, mm.
-    pub fn height_mm(&self) -> f64 {
+    pub(crate) fn height_mm(&self) -> f64 {
         f64::from(self.height) * 160.0 / PIXELS_PER_160_MM as f64
     }
 
     /// Returns the sentence that names the run and the moment; empty if the sheet is bare.
-    pub fn caption(&self, world: &World) -> String {
+    pub(crate) fn caption(&self, world: &World) -> String {
         if self.bare { String::new() } else { format!("{}, {}.", words::run(world.scenario()), self.when) }
     }
 

@@ -23,11 +23,11 @@ use consensus_simulation::simulation::World;
 use consensus_views::text::{self, BOLD, Font, SMALL, TITLE};
 
 /// The maximum ratio of a slide's height to its smallest font size. It corresponds to 13.5 pt in PowerPoint.
-pub const MAX_HEIGHT_TO_FONT_RATIO: i32 = 40;
+const MAX_HEIGHT_TO_FONT_RATIO: i32 = 40;
 /// The figure widths to try, mm. The first is the largest that is legible.
 pub const WIDTHS_MM: [u64; 8] = [170, 190, 215, 240, 270, 305, 350, 400];
 /// The maximum width of a drawing on a legible slide.
-pub const WIDTH: i32 = UNITS_WIDE * MAX_LEGIBLE_UNIT - 2 * MARGIN;
+pub(crate) const WIDTH: i32 = UNITS_WIDE * MAX_LEGIBLE_UNIT - 2 * MARGIN;
 /// The width of a drawing on a slide with the largest text.
 pub const MIN_CONTENT_WIDTH: i32 = UNITS_WIDE * MIN_UNIT - 2 * MARGIN;
 

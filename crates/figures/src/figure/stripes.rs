@@ -23,14 +23,14 @@ impl Stripes {
     }
 
     /// Returns the text for screen readers.
-    pub fn description(&self) -> String {
+    pub(crate) fn description(&self) -> String {
         let parts =
             self.parts.iter().filter_map(|(segment, fill)| descriptions::segment(*segment, fill, &[], self.problem));
         Vec::from_iter(parts).join(", ")
     }
 
     /// Draws the stripes with the middle of their left edge at `(x, y)`.
-    pub fn draw(&self, drawing: &mut Drawing, (mut x, y): At, half_height: i32) {
+    pub(crate) fn draw(&self, drawing: &mut Drawing, (mut x, y): At, half_height: i32) {
         let (top, height) = (y - half_height, 2 * half_height);
         for (segment, fill) in &self.parts {
             match fill {

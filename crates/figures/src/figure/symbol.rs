@@ -11,7 +11,7 @@ use consensus_views::protocols::logs::EntryStyle;
 use consensus_views::text::{BODY, BOLD, SMALL, shortened};
 
 /// Half the height of a cell, if its row has space for that.
-pub const HALF_CELL: i32 = 14;
+pub(crate) const HALF_CELL: i32 = 14;
 /// The check mark in a message icon.
 const SMALL_TICK: &[Segment] = &[Segment::LineBy(3.0, 3.0), Segment::LineBy(5.0, -6.0)];
 /// The check mark before a text.
@@ -51,7 +51,7 @@ impl Cell {
     }
 
     /// Returns an empty cell for the legend.
-    pub fn sample(style: EntryStyle) -> Cell {
+    pub(crate) fn sample(style: EntryStyle) -> Cell {
         Cell::new("", None, style)
     }
 
@@ -93,7 +93,7 @@ impl Cell {
 /// instead.
 ///
 /// `Ask` requests votes, `Yes` is a vote or promise, `No` a rejection, and `Stored` an acknowledgement.
-pub fn draw_glyph(drawing: &mut Drawing, glyph: Glyph, (x, y): At) {
+pub(crate) fn draw_glyph(drawing: &mut Drawing, glyph: Glyph, (x, y): At) {
     let stroke = |ink| Stroke::solid(ink, 1.8);
     match glyph {
         Glyph::Ask | Glyph::Yes => pixels::circle(drawing, (x, y), 9, Style::filled(Ink::Text)),
@@ -159,7 +159,7 @@ impl Symbol {
     }
 
     /// Draws the symbol with the middle of its left edge at `(x, y)`. Cells, arrows and lines fill `width`.
-    pub fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half_height: i32) {
+    pub(crate) fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half_height: i32) {
         let centre_x = x + width / 2;
         let centre = (centre_x, y);
         match self {

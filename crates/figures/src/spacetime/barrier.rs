@@ -19,7 +19,7 @@ pub(crate) struct Barrier {
 
 impl Barrier {
     /// Returns the barrier that currently blocks a message in `world`, if any.
-    pub fn of(world: &World, MessageRecord { from, to, .. }: MessageRecord) -> Option<Barrier> {
+    pub(crate) fn of(world: &World, MessageRecord { from, to, .. }: MessageRecord) -> Option<Barrier> {
         let network = world.network();
         if !network.blocked(from, to) {
             return None;
@@ -31,12 +31,12 @@ impl Barrier {
         })
     }
 
-    pub fn removed_in(self, event: u32) -> Barrier {
+    pub(crate) fn removed_in(self, event: u32) -> Barrier {
         Barrier { until: Some(event), ..self }
     }
 
     /// Returns the barrier as it was before the event `end`, or `None` if it did not exist yet.
-    pub fn before(self, end: u32) -> Option<Barrier> {
+    pub(crate) fn before(self, end: u32) -> Option<Barrier> {
         if self.since >= end {
             return None;
         }
@@ -45,7 +45,7 @@ impl Barrier {
 
     /// Returns the y coordinate at which an arrow from `from_y` to `to_y` is stopped: halfway between the first node on
     /// the far side and the node before it. `rows` holds each node's y coordinate.
-    pub fn height(&self, rows: &[f64], from_y: f64, to_y: f64) -> f64 {
+    pub(crate) fn height(&self, rows: &[f64], from_y: f64, to_y: f64) -> f64 {
         let direction = (to_y - from_y).signum();
         let distance_to = |y: &f64| (y - from_y) * direction;
         let far_distances = self.far_side.iter().filter_map(|node| rows.get(node.index())).map(distance_to);
@@ -65,7 +65,7 @@ pub(crate) struct Partition {
 
 impl Partition {
     /// Returns the current partition of `world`.
-    pub fn of(world: &World) -> Partition {
+    pub(crate) fn of(world: &World) -> Partition {
         let mut sides: Vec<NodeSet> = Vec::new();
         for node in run::nodes(world) {
             if !sides.iter().any(|side| side.contains(node)) {
@@ -77,7 +77,7 @@ impl Partition {
 
     /// Returns the y coordinates of the borders between the sides. Returns none if the nodes of a side are not adjacent
     /// in `rows`, since messages within that side would cross a border.
-    pub fn borders(&self, rows: &[f64]) -> Vec<f64> {
+    pub(crate) fn borders(&self, rows: &[f64]) -> Vec<f64> {
         let side = |node: NodeId| self.sides.iter().position(|side| side.contains(node));
         let mut lines: Vec<_> = rows.iter().zip(NodeId::all(rows.len())).map(|(y, node)| (*y, side(node))).collect();
         lines.compact_sort_by(|a, b| a.0.total_cmp(&b.0));

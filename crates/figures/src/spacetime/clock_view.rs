@@ -18,13 +18,13 @@ pub(crate) struct ClockView {
 }
 
 impl ClockView {
-    pub fn new(scenario: &Scenario) -> ClockView {
+    pub(super) fn new(scenario: &Scenario) -> ClockView {
         let nodes = scenario.nodes.into();
         ClockView { nodes, clocks: Clocks::new(nodes), broadcasts: Broadcasts::of(scenario), selected: None }
     }
 
     /// Computes the clocks of the events before `end`, and updates the causal past and future of `selected`.
-    pub fn read(&mut self, trace: &Trace, end: u32, selected: Option<u32>) {
+    pub(super) fn read(&mut self, trace: &Trace, end: u32, selected: Option<u32>) {
         self.clocks.read(trace, end);
         if let Some(broadcasts) = &mut self.broadcasts {
             broadcasts.read(trace);
@@ -36,7 +36,7 @@ impl ClockView {
     }
 
     /// Formats the clock of an event. Returns `None` if no such clock is stored.
-    pub fn label(&self, kind: ClockKind, event: u32) -> Option<String> {
+    fn label(&self, kind: ClockKind, event: u32) -> Option<String> {
         let selected = self.selected.as_ref().filter(|causality| causality.event == event).map(Causality::vector);
         match kind {
             ClockKind::Lamport => self.clocks.lamport(event).map(|clock| clock.to_string()),
@@ -49,7 +49,13 @@ impl ClockView {
 
     /// Adds the clocks of `events` to `content`, and emphasises or fades each message according to its causal relation
     /// to the selected event.
-    pub fn show(&self, content: &mut Content, trace: &Trace, kind: ClockKind, events: impl Iterator<Item = u32>) {
+    pub(super) fn show(
+        &self,
+        content: &mut Content,
+        trace: &Trace,
+        kind: ClockKind,
+        events: impl Iterator<Item = u32>,
+    ) {
         let stamp = |event: u32| {
             let node = trace.events.get(event as usize).filter(|event| counts(event))?.node;
             Some(Stamp { event, node, clock: self.label(kind, event) })

@@ -14,7 +14,6 @@ pub const MAX_NODES: usize = 7;
 
 /// A kind of logical clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ClockKind {
     Lamport,
     Vector,
@@ -101,7 +100,6 @@ impl Clocks {
 
 /// How an event is causally related to the event that the user has chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Relation {
     Past,
     Same,
@@ -193,13 +191,13 @@ struct NodeBroadcasts {
 
 impl Broadcasts {
     /// Returns `None` unless the protocol of a run is a broadcast.
-    pub fn of(scenario: &Scenario) -> Option<Broadcasts> {
+    pub(crate) fn of(scenario: &Scenario) -> Option<Broadcasts> {
         let nodes = vec![NodeBroadcasts::default(); scenario.nodes.into()];
         (scenario.protocol.problem == Problem::Broadcast).then_some(Broadcasts { nodes, events_read: 0 })
     }
 
     /// Reads the new events.
-    pub fn read(&mut self, trace: &Trace) {
+    pub(crate) fn read(&mut self, trace: &Trace) {
         for event in trace.events.from(self.events_read.min(trace.events.len())).filter(|event| counts(event)) {
             let node = &mut self.nodes[event.node.index()];
             node.event_count += 1;
@@ -212,7 +210,7 @@ impl Broadcasts {
     }
 
     /// Returns the number of each node's broadcasts among the events that `vector` counts.
-    pub fn within(&self, vector: &[u32]) -> Vec<u32> {
+    pub(crate) fn within(&self, vector: &[u32]) -> Vec<u32> {
         let count = |(node, clock): (&NodeBroadcasts, &u32)| node.broadcast_at.partition_point(|at| at <= clock) as u32;
         self.nodes.iter().zip(vector).map(count).collect()
     }

@@ -65,12 +65,12 @@ pub(crate) struct Message {
 
 impl Message {
     /// Returns whether it has arrived by the end of an event.
-    pub fn has_arrived(&self, event: u32) -> bool {
+    pub(crate) fn has_arrived(&self, event: u32) -> bool {
         self.record.status == MessageStatus::Arrived && self.record.ended <= event
     }
 
     /// Discards what happens to the message from the event `end` on, so that it may be in flight again.
-    pub fn truncate_at(&mut self, end: u32) {
+    pub(crate) fn truncate_at(&mut self, end: u32) {
         if self.record.ended >= end {
             self.record.ended = MessageRecord::IN_FLIGHT;
             self.record.status = MessageStatus::InFlight;
@@ -79,12 +79,12 @@ impl Message {
     }
 
     /// Returns whether the network has made it as a copy of another message.
-    pub fn is_duplicate(&self) -> bool {
+    pub(crate) fn is_duplicate(&self) -> bool {
         self.traced.original != self.id
     }
 
     /// Returns whether it is lost at a partition or cut, or waits there.
-    pub fn is_blocked(&self) -> bool {
+    pub(crate) fn is_blocked(&self) -> bool {
         self.barrier.is_some_and(|barrier| match self.record.status {
             MessageStatus::Arrived => false,
             MessageStatus::InFlight => barrier.until.is_none(),
@@ -93,7 +93,7 @@ impl Message {
     }
 
     /// Returns the message's `round` field, or 0 if it has none.
-    pub fn round(&self) -> u64 {
+    pub(crate) fn round(&self) -> u64 {
         match self.traced.field("round") {
             Some(FieldValue::Number(round)) => *round,
             _ => 0,
@@ -101,17 +101,17 @@ impl Message {
     }
 
     /// Returns the part of the label that follows the message's name: its payload and twin, in parentheses.
-    pub fn details(&self) -> String {
+    pub(crate) fn details(&self) -> String {
         let twin = self.twin.map(|twin| consensus_stage::words::twin(twin as usize));
         consensus_views::protocols::payload::in_parentheses(&[&self.payload, twin.as_deref().unwrap_or_default()])
     }
 
     /// Returns a key that is equal for messages with the same label.
-    pub fn label_key(&self) -> (u8, &str, Option<Twin>) {
+    pub(crate) fn label_key(&self) -> (u8, &str, Option<Twin>) {
         (self.record.kind, &self.payload, self.twin)
     }
 
-    pub fn ink(&self) -> Ink {
+    pub(crate) fn ink(&self) -> Ink {
         match (self.purpose, self.colour) {
             (Purpose::Refuse, _) if self.kind.reply => Ink::Alarm,
             (_, Some(colour)) => Ink::Command(colour),
@@ -161,23 +161,23 @@ pub(crate) struct Mark {
 
 impl MarkKind {
     /// Returns whether the mark is a fault or a repair of a node or of the network.
-    pub fn is_fault(self) -> bool {
+    pub(crate) fn is_fault(self) -> bool {
         matches!(self, MarkKind::Crash | MarkKind::Restart | MarkKind::NodeFault | MarkKind::Network)
     }
 
     /// Returns whether the mark is a result: a node is elected, delivers, or takes a new value.
-    pub fn is_result(self) -> bool {
+    pub(crate) fn is_result(self) -> bool {
         matches!(self, MarkKind::Elected | MarkKind::Delivery | MarkKind::Toss | MarkKind::Adoption)
     }
 }
 
 impl Mark {
-    pub fn new(event: u32, node: NodeId, kind: MarkKind, text: impl Into<MarkText>) -> Mark {
+    pub(crate) fn new(event: u32, node: NodeId, kind: MarkKind, text: impl Into<MarkText>) -> Mark {
         Mark { event, node, kind, text: text.into() }
     }
 
     /// Describes the mark in a sentence without a full stop.
-    pub fn sentence(&self) -> String {
+    pub(crate) fn sentence(&self) -> String {
         let text = self.text.as_str();
         if self.kind.is_result() { format!("{} {text}", self.node) } else { text.to_owned() }
     }
@@ -248,7 +248,7 @@ pub(crate) struct Content {
 impl Heading {
     /// Returns the heading of a beat, that is, of one narrated step of the run. It goes above the last coin toss or
     /// adoption among `marks` that the beat describes, or else above the beat's last event.
-    pub fn of(beat: &Beat, trace: &Trace, marks: &[Mark], title: Title) -> Heading {
+    pub(crate) fn of(beat: &Beat, trace: &Trace, marks: &[Mark], title: Title) -> Heading {
         let last = beat.events.end.saturating_sub(1);
         let is_described = |mark: &&Mark| {
             matches!(mark.kind, MarkKind::Toss | MarkKind::Adoption)

@@ -56,7 +56,6 @@ pub fn following(present: u64, width: u64) -> u64 {
 
 /// The visible part of a run, with the user's selection and display options.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Window {
     /// The left end, in µs, or in thousandths of an event if `steps` is set.
     pub from: u64,

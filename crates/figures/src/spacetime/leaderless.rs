@@ -3,15 +3,6 @@
 use consensus_simulation::simulation::World;
 use consensus_views::state::run;
 
-/// The number of leaderships that are read to find the periods without a leader.
-const RECENT_LEADERSHIPS: usize = 200;
-
-/// Returns the start and end, in µs, of each recent period without a leader up to `now`. The result is empty unless the
-/// protocol is a replicated log that needs a leader, and ends when a node turns Byzantine.
-pub fn leaderless(world: &World, now: u64) -> Vec<(u64, u64)> {
-    from_leadership(world, world.leaderships().len().saturating_sub(RECENT_LEADERSHIPS), now)
-}
-
 /// Returns the periods without a leader, ignoring the time before the leadership with the index `first`.
 pub(crate) fn from_leadership(world: &World, first: usize, now: u64) -> Vec<(u64, u64)> {
     let mut periods = Vec::new();

@@ -15,16 +15,16 @@ pub(crate) struct MarkText {
 
 impl MarkText {
     /// Joins two phrases with a space, at which the text breaks.
-    pub fn with_break(first: &str, second: &str) -> MarkText {
+    pub(crate) fn with_break(first: &str, second: &str) -> MarkText {
         MarkText { text: format!("{first} {second}").into(), line_break: Some(first.len()) }
     }
 
-    pub fn as_str(&self) -> &str {
+    pub(crate) fn as_str(&self) -> &str {
         &self.text
     }
 
     /// Returns the text in two lines, or `None` if it always takes one.
-    pub fn two_lines(&self) -> Option<[&str; 2]> {
+    pub(crate) fn two_lines(&self) -> Option<[&str; 2]> {
         let space = self.line_break.or_else(|| self.middle_space())?;
         Some([&self.text[..space], &self.text[space + 1..]])
     }

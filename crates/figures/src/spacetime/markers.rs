@@ -97,7 +97,7 @@ pub enum Marker {
 
 impl Marker {
     /// Returns the marker that explains the colour of an arrow.
-    pub fn of_ink(ink: Ink) -> Option<Marker> {
+    pub(crate) fn of_ink(ink: Ink) -> Option<Marker> {
         match ink {
             Ink::Vote => Some(Marker::Election),
             Ink::Command(_) => Some(Marker::Command),
@@ -107,7 +107,7 @@ impl Marker {
     }
 
     /// Returns the marker's bounding box when it is centred on `at`.
-    pub fn area(self, at: Point) -> Rect {
+    pub(crate) fn area(self, at: Point) -> Rect {
         match self {
             Marker::Heartbeat => Rect::around(at, 4.0, 10.0),
             Marker::Lost | Marker::Blocked => Rect::around(at, 7.0, 7.0),
@@ -117,7 +117,7 @@ impl Marker {
     }
 
     /// Returns the dash pattern for an arrow of this kind.
-    pub fn dashes(self) -> &'static [f64] {
+    pub(crate) fn dashes(self) -> &'static [f64] {
         match self {
             Marker::Reply => &[4.5, 2.5],
             Marker::Lost | Marker::Blocked => &[1.4, 2.6],
@@ -167,7 +167,7 @@ impl Marker {
     }
 
     /// Draws the band of a causal past, which is solid, or of a causal future, which is hatched.
-    pub fn draw_band(self, drawing: &mut Drawing, area: Rect) {
+    pub(crate) fn draw_band(self, drawing: &mut Drawing, area: Rect) {
         match self {
             Marker::Past => drawing.add(Form::Box(area, 0.0), Style { faint: true, ..Style::filled(Ink::Soft) }),
             Marker::Future => {

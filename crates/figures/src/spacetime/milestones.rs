@@ -30,7 +30,7 @@ pub(crate) struct Milestones {
 
 impl Milestones {
     /// Processes the milestones that were added since the last call.
-    pub fn read(&mut self, world: &World) {
+    pub(crate) fn read(&mut self, world: &World) {
         let trace = world.trace();
         for milestone in trace.milestones.from(self.milestones_read.min(trace.milestones.len())) {
             let Some(event) = trace.events.get(milestone.event as usize) else { continue };
@@ -63,14 +63,14 @@ impl Milestones {
     }
 
     /// Returns the marks of `events`.
-    pub fn marks(&self, events: Range<u32>) -> &[Mark] {
+    pub(crate) fn marks(&self, events: Range<u32>) -> &[Mark] {
         let [first, end] =
             [events.start, events.end].map(|event| self.marks.partition_point(|mark| mark.event < event));
         &self.marks[first..end.max(first)]
     }
 
     /// Returns the labelled spans that overlap `events`. `now` is the current time in µs.
-    pub fn spans(&self, world: &World, events: Range<u32>, now: u64) -> Vec<Span> {
+    pub(crate) fn spans(&self, world: &World, events: Range<u32>, now: u64) -> Vec<Span> {
         let trace = world.trace();
         let time = |event: u32| trace.events.get(event as usize).map_or(now, |event| event.at);
         let start_us = events.start.checked_sub(1).map_or(0, time);

@@ -12,7 +12,7 @@ use indexmap::IndexMap;
 
 /// Messages that a node has sent in one event for one purpose.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Round {
+pub(crate) struct Round {
     /// The event in which they were sent.
     pub event: u32,
     pub from: NodeId,
@@ -35,13 +35,13 @@ pub struct Round {
 
 impl Round {
     /// Returns whether the round replicates a new command or requests votes.
-    pub fn news(&self) -> bool {
+    pub(crate) fn news(&self) -> bool {
         let carries = self.purpose == Purpose::Store && !self.commands.is_empty() && !self.repeats;
         carries || (self.purpose == Purpose::AskToLead && !self.reply)
     }
 
     /// Returns the first command's name and the number of further commands, as in "A3 +2".
-    pub fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         match self.commands.len() {
             0 | 1 => self.name.clone(),
             count => format!("{} +{}", self.name, count - 1),
@@ -51,21 +51,21 @@ impl Round {
 
 /// The answer to a message of a round.
 #[derive(Clone, Copy, Debug)]
-pub struct Answer<'a> {
+pub(crate) struct Answer<'a> {
     pub message: &'a MessageRecord,
     pub purpose: Purpose,
 }
 
 impl Answer<'_> {
     /// Returns whether it has arrived, and says that its sender has stored the commands.
-    pub fn acknowledges(&self) -> bool {
+    pub(crate) fn acknowledges(&self) -> bool {
         self.purpose == Purpose::Stored && self.message.status == MessageStatus::Arrived
     }
 }
 
 /// The rounds of a part of the run.
 #[derive(Default)]
-pub struct Rounds {
+pub(crate) struct Rounds {
     /// Identifies the run that was read: the session's branch of history, and its number of user interventions.
     branch: (usize, usize),
     /// The first event of the part.
@@ -87,7 +87,7 @@ const SAME_EVENT_SEARCH_DEPTH: usize = 25;
 
 impl Rounds {
     /// Reads the events from `first` to `last`.
-    pub fn read(&mut self, session: &Session, first: u32, last: u32) {
+    pub(crate) fn read(&mut self, session: &Session, first: u32, last: u32) {
         let branch = (session.branch(), session.interventions().len());
         let until = self.tracer.as_ref().map_or(0, |tracer| tracer.world().events());
         let can_continue =
@@ -108,12 +108,12 @@ impl Rounds {
     }
 
     /// Returns the rounds, in the order of their events.
-    pub fn all(&self) -> &[Round] {
+    pub(crate) fn all(&self) -> &[Round] {
         &self.rounds
     }
 
     /// Returns the message that answers `message`.
-    pub fn answer<'a>(&self, session: &'a Session, message: &MessageRecord) -> Option<Answer<'a>> {
+    pub(crate) fn answer<'a>(&self, session: &'a Session, message: &MessageRecord) -> Option<Answer<'a>> {
         let (id, purpose) = *self.answers.get(&(message.ended, message.from))?;
         Some(Answer { message: session.head().trace().messages.get(id as usize)?, purpose })
     }

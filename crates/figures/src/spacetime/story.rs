@@ -27,7 +27,7 @@ fn last_events(beats: &[Beat]) -> impl Iterator<Item = u32> {
 }
 
 /// Returns the ids of the messages that `beats` describe, and of those that lead to them or to a result.
-pub fn messages(content: &Content, world: &World, beats: &[Beat]) -> IndexSet<u32> {
+pub(crate) fn messages(content: &Content, world: &World, beats: &[Beat]) -> IndexSet<u32> {
     let trace = world.trace();
     let is_log = run::is_log(world);
     let Content { messages, marks, events, .. } = content;
@@ -80,7 +80,7 @@ fn with_related_messages(content: &Content, world: &World, beats: &[Beat], narra
 }
 
 /// Removes all but the narrated [`messages`] and their marks, and adds a break symbol for each folded beat.
-pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
+pub(crate) fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
     let trace = world.trace();
     let is_log = run::is_log(world);
     let narrated = messages(content, world, beats);
@@ -123,7 +123,7 @@ pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
 
 /// Moves each end of a span (such as a leadership) that lies within a folded beat to that beat's break symbol, unless a
 /// mark shows its cause.
-pub fn fold_spans(Content { marks, spans, .. }: &mut Content, beats: &[Beat]) {
+pub(crate) fn fold_spans(Content { marks, spans, .. }: &mut Content, beats: &[Beat]) {
     let causes = [MarkKind::Crash, MarkKind::Restart, MarkKind::Elected];
     let is_shown = |at: u32| marks.iter().any(|mark| mark.event == at && causes.contains(&mark.kind));
     for end in spans.iter_mut().flat_map(|span| [Some(&mut span.from), span.to.as_mut()]).flatten() {

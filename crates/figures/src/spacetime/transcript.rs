@@ -77,7 +77,7 @@ pub(crate) struct Transcript {
 
 impl Transcript {
     /// Creates a transcript that starts just before the event `first`, with the messages that are in flight then.
-    pub fn new(session: &Session, first: u32) -> Transcript {
+    pub(crate) fn new(session: &Session, first: u32) -> Transcript {
         let tracer = Tracer::new(session.at(first));
         let in_flight: Vec<_> = tracer.in_flight().cloned().collect();
         let narration = &protocols::view(session.scenario().protocol).narration;
@@ -97,17 +97,17 @@ impl Transcript {
     }
 
     /// Returns the events that have been read.
-    pub fn events(&self) -> Range<u32> {
+    pub(crate) fn events(&self) -> Range<u32> {
         self.first..self.world().events()
     }
 
     /// Returns the world after these events.
-    pub fn world(&self) -> &World {
+    pub(crate) fn world(&self) -> &World {
         self.tracer.world()
     }
 
     /// Continues the replay up to the event `end`, exclusive.
-    pub fn read(&mut self, end: u32) {
+    pub(crate) fn read(&mut self, end: u32) {
         while self.world().events() < end
             && let Some(event) = self.tracer.next()
         {
@@ -132,7 +132,7 @@ impl Transcript {
     }
 
     /// Returns the messages that are in flight at some time during `events`, with their final status from `trace`.
-    pub fn messages<'a>(&'a self, trace: &'a Trace, events: Range<u32>) -> impl Iterator<Item = Message> + 'a {
+    pub(crate) fn messages<'a>(&'a self, trace: &'a Trace, events: Range<u32>) -> impl Iterator<Item = Message> + 'a {
         let sent = self.messages.values().take_while(move |message| message.record.sent < events.end);
         sent.filter_map(move |message| {
             let record = *trace.messages.get(message.id as usize)?;
@@ -141,17 +141,17 @@ impl Transcript {
     }
 
     /// Returns the marks of `events`.
-    pub fn marks(&self, events: Range<u32>) -> impl Iterator<Item = Mark> {
+    pub(crate) fn marks(&self, events: Range<u32>) -> impl Iterator<Item = Mark> {
         self.marks.iter().filter(move |mark| events.contains(&mark.event)).cloned()
     }
 
     /// Returns the actions of the nodes in `events`.
-    pub fn actions(&self, events: Range<u32>) -> impl Iterator<Item = NodeAction> {
+    pub(crate) fn actions(&self, events: Range<u32>) -> impl Iterator<Item = NodeAction> {
         self.actions.iter().filter(move |action| events.contains(&action.event)).cloned()
     }
 
     /// Returns the successive partitions of the network before the event `end`.
-    pub fn partitions(&self, end: u32) -> impl Iterator<Item = Partition> {
+    pub(crate) fn partitions(&self, end: u32) -> impl Iterator<Item = Partition> {
         self.partitions.iter().filter(move |partition| partition.since < end).cloned()
     }
 

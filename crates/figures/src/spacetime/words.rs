@@ -12,13 +12,13 @@ pub const ZOOM_IN: &str = "Show less time";
 pub const ZOOM_OUT: &str = "Show more time";
 pub const LABEL: &str = "What each node has sent and received. The list of events has the same information as text.";
 /// The label at the global stabilisation time, from which messages arrive within their bound.
-pub const GST: &str = "on time from here";
+pub(crate) const GST: &str = "on time from here";
 pub const BACK: &str = "Back to now";
 pub const FOLLOW: &str = "Follow the run";
 pub const STEPS: &str = "One step per event";
 pub const WHY: &str = "What led here?";
 pub const GO: &str = "Go there";
-pub const NO_LEADER: &str = "no leader";
+pub(crate) const NO_LEADER: &str = "no leader";
 pub(crate) const WITH_NO_OPS: &str = "no-ops included";
 pub(crate) const LOST: &str = "lost";
 pub(crate) const BLOCKED: &str = "stopped by a cut";
@@ -126,10 +126,6 @@ pub fn leads(node: NodeId) -> String {
     format!("{node} leads")
 }
 
-pub fn confirmed(count: usize) -> String {
-    format!("{count} committed")
-}
-
 /// Returns the label for a leader's commits. It says "entries" because the count includes no-ops as well as clients'
 /// commands.
 pub(crate) fn entries_committed(entries: usize) -> String {
@@ -158,13 +154,8 @@ pub(crate) fn event_number(event: u32) -> String {
     format!("event {event}")
 }
 
-pub fn down_for(duration_us: u64) -> String {
+pub(crate) fn down_for(duration_us: u64) -> String {
     format!("down for {}", short_seconds(duration_us))
-}
-
-/// Returns the label for `count` heartbeats or other routine messages that are drawn as one.
-pub fn times(count: usize) -> String {
-    format!("{count}×")
 }
 
 pub fn sends(node: NodeId) -> String {
@@ -176,7 +167,7 @@ pub fn writes(node: NodeId) -> String {
 }
 
 /// Returns one item in the running list of nodes that have stored a command. The `last` node completes the quorum.
-pub fn has_it(node: NodeId, first: bool, last: bool) -> String {
+pub(crate) fn has_it(node: NodeId, first: bool, last: bool) -> String {
     match (first, last) {
         (true, _) => node.to_string(),
         (false, false) => format!("and {node}"),

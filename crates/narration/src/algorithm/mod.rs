@@ -96,11 +96,6 @@ pub struct Line {
 }
 
 impl Line {
-    /// Returns the rows of the text, each with whether it is indented.
-    pub fn rows(&self) -> impl Iterator<Item = (&'static str, bool)> {
-        self.text.lines().map(|row| (row.trim_start(), self.indented || row.starts_with(' ')))
-    }
-
     /// Returns the rows of the text, each with its depth and its comment.
     pub fn code_rows(&self) -> impl Iterator<Item = Row> {
         self.text.lines().map(|row| {
@@ -115,7 +110,6 @@ impl Line {
 
 /// One row of text. A numbered [`Line`] can span several rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// The number of levels by which it is indented.
     pub depth: usize,

@@ -5,7 +5,6 @@ use consensus_simulation::scenario::Scenario;
 
 /// The declarations of one kind.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Section {
     pub heading: &'static str,
     pub declarations: Vec<Declaration>,

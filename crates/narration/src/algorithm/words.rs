@@ -67,7 +67,7 @@ pub fn fields(fields: &[(&str, String)]) -> String {
 }
 
 /// Explains the numbers on log entries. Returns `None` if the protocol has no log or no epochs (terms, in Raft).
-pub fn legend(protocol: &ProtocolInfo) -> Option<String> {
+pub(crate) fn legend(protocol: &ProtocolInfo) -> Option<String> {
     if protocol.problem != Problem::Replication {
         return None;
     }

@@ -51,7 +51,13 @@ use std::ops::Range;
 
 /// Returns the beats of the segment of the run that starts at event `from`. If the run ends with this segment, `end` is
 /// the run's number of events, and a final beat reports the end.
-pub fn assemble(world: &World, context: &Context<'_>, choices: &[Choice], from: u32, end: Option<u32>) -> Vec<Beat> {
+pub(crate) fn assemble(
+    world: &World,
+    context: &Context<'_>,
+    choices: &[Choice],
+    from: u32,
+    end: Option<u32>,
+) -> Vec<Beat> {
     let mut narrated = Vec::new();
     let mut folded = Vec::new();
     for (item, &choice) in context.items.iter().zip(choices) {

@@ -10,7 +10,6 @@ use consensus_simulation::simulation::Event;
 
 /// What a beat claims about the events up to its end.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum BeatClaim {
     /// These events are faults, repairs, or changes to single messages.
     Faults(Vec<Fault>),
@@ -58,7 +57,6 @@ pub enum BeatClaim {
 
 /// A fault or a repair.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Fault {
     /// The index of the event in the trace.
     pub number: u32,
@@ -71,7 +69,6 @@ pub struct Fault {
 
 /// What a node was waiting for when it timed out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Silence {
     /// It was waiting to hear from `leader`. `for_us` is the time since the last message from that node, if that is
     /// known and the run is not scheduled manually. `up` is set if the leader has not crashed.
@@ -92,7 +89,6 @@ pub enum Silence {
 
 /// The answer of one node.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Answer {
     pub from: NodeId,
     /// Whether it grants, promises or acknowledges.
@@ -102,7 +98,6 @@ pub struct Answer {
 
 /// A node's vote in an election in which votes can change, such as Zab's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Vote {
     pub from: NodeId,
     pub candidate: NodeId,
@@ -118,7 +113,6 @@ impl Vote {
 
 /// What makes a candidate better than its voter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Merit {
     /// It has accepted the history of a later epoch.
     Epoch,
@@ -133,7 +127,6 @@ pub enum Merit {
 /// The positive replies that were sent and not lost, including those in flight. [`Support`] counts only those that have
 /// arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Tally {
     /// The nodes that have said yes, including the asker if it counts itself.
     pub have: NodeSet,
@@ -143,7 +136,6 @@ pub struct Tally {
 
 /// What a node has counted towards a quorum by the end of a beat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Support {
     pub node: NodeId,
     /// The nodes whose positive replies have reached `node`, including `node` if it counts itself.
@@ -154,7 +146,6 @@ pub struct Support {
 
 /// A rule of the pseudocode that a node has applied.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reason {
     pub event: u32,
     /// The name of the rule.
@@ -167,7 +158,6 @@ pub struct Reason {
 
 /// A summary of repetitive events that get no beats of their own, such as a series of failed elections.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Fold {
     /// The first event of each candidacy, view change, election or ballot that begins here and fails.
     pub failed: Vec<u32>,

@@ -11,7 +11,7 @@ use consensus_views::state::waiting::is_committed;
 
 /// The identity of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Entry {
+pub(super) struct Entry {
     /// The log index.
     pub position: u64,
     /// The epoch (term) in which it was proposed. `None` if unknown, or if the protocol identifies entries without it.
@@ -20,18 +20,18 @@ pub struct Entry {
 }
 
 impl Entry {
-    pub fn new(world: &World, position: u64, entry: LogEntry) -> Entry {
+    pub(super) fn new(world: &World, position: u64, entry: LogEntry) -> Entry {
         let has_epoch = protocols::identity(world.scenario().protocol) == Identity::EpochAndCommand;
         Entry { position, epoch: has_epoch.then_some(entry.epoch), command: entry.command }
     }
 
     /// Returns the entry that a node has at a position.
-    pub fn in_log(world: &World, node: NodeId, position: u64) -> Option<Entry> {
+    pub(crate) fn in_log(world: &World, node: NodeId, position: u64) -> Option<Entry> {
         world.cluster().log_entry(node, position).map(|entry| Entry::new(world, position, entry))
     }
 
     /// Returns the entry that a node has delivered. Its epoch is unknown if a snapshot has replaced it.
-    pub fn delivered(world: &World, node: NodeId, position: u64, command: Command) -> Entry {
+    pub(super) fn delivered(world: &World, node: NodeId, position: u64, command: Command) -> Entry {
         let stored = Entry::in_log(world, node, position).filter(|entry| entry.command == command);
         stored.unwrap_or(Entry { position, epoch: None, command })
     }
@@ -39,7 +39,7 @@ impl Entry {
 
 /// The cluster-wide status of an entry that a node has removed from its own log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EntryFate {
+pub(super) enum EntryFate {
     /// A quorum has accepted the entry for good, but no node knows that yet.
     Chosen,
     /// The entry is committed despite the removal.
@@ -54,7 +54,7 @@ fn cluster_logs(world: &World) -> ClusterLogs<'_> {
 }
 
 /// Returns the fate of each removed entry.
-pub fn fates<'a>(world: &World, removed: impl Iterator<Item = &'a Entry>) -> Vec<(Entry, EntryFate)> {
+pub(crate) fn fates<'a>(world: &World, removed: impl Iterator<Item = &'a Entry>) -> Vec<(Entry, EntryFate)> {
     let logs = cluster_logs(world);
     let with_fate = |&entry: &Entry| {
         let stored = LogEntry { epoch: entry.epoch.unwrap_or(0), command: entry.command };
@@ -70,7 +70,7 @@ pub fn fates<'a>(world: &World, removed: impl Iterator<Item = &'a Entry>) -> Vec
 }
 
 /// Returns whether a node has every entry that any node has applied, in its log or in a snapshot.
-pub fn has_committed_log(world: &World, node: NodeId) -> bool {
+pub(crate) fn has_committed_log(world: &World, node: NodeId) -> bool {
     let logs = cluster_logs(world);
     let has_committed =
         |log: &NodeLog<'_>, index| logs.entry(log, index).is_some_and(|(_, status)| status >= EntryStatus::Committed);

@@ -37,10 +37,10 @@ impl Epochs {
 
 /// For each node, its epochs after each event that has changed them.
 #[derive(Clone, Default)]
-pub struct EpochHistory(IndexMap<NodeId, Vec<(u32, Epochs)>>);
+pub(super) struct EpochHistory(IndexMap<NodeId, Vec<(u32, Epochs)>>);
 
 impl EpochHistory {
-    pub fn record(&mut self, event: &TraceEvent, problem: Problem) {
+    pub(super) fn record(&mut self, event: &TraceEvent, problem: Problem) {
         let Some(node) = &event.after else { return };
         let epochs = Epochs::of(node, problem);
         let changes = self.0.entry(event.event.node).or_default();
@@ -51,7 +51,7 @@ impl EpochHistory {
 
     /// Returns a note for each node that acted in `item` and has since left that epoch, and one if the requester has
     /// given up the epoch.
-    pub fn departures(&self, item: &Item) -> Vec<Note> {
+    pub(crate) fn departures(&self, item: &Item) -> Vec<Note> {
         let mut notes = Vec::new();
         let mut item_epoch = None;
         for note in &item.notes {

@@ -18,7 +18,7 @@ const MIN_COMMANDS_TO_INTERRUPT: usize = 6;
 
 /// Where a fold would appear in the narration.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Placement {
+pub(crate) enum Placement {
     BetweenThreads,
     /// The fold would interrupt a narrated thread, or a series of narrated commands.
     WithinThread,
@@ -28,7 +28,7 @@ pub enum Placement {
 
 /// Summarises the `folded` items within `events`. Returns the events up to the last such item and the summary, or
 /// `None` if there is too little to mention.
-pub fn fold(
+pub(crate) fn fold(
     context: &Context<'_>,
     folded: &[&Item],
     events: Range<u32>,

@@ -15,7 +15,7 @@ use indexmap::IndexMap;
 
 /// A chain of causally related items, such as an election, the replication of a command, or a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Thread {
+pub(super) struct Thread {
     pub kind: ThreadKind,
     /// The event in which it began; for a round or a repair, the epoch.
     pub number: u32,
@@ -27,7 +27,7 @@ pub struct Thread {
 
 /// What a thread is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ThreadKind {
+pub(super) enum ThreadKind {
     /// An election, a view change or a ballot.
     Attempt,
     Command,
@@ -39,14 +39,14 @@ pub enum ThreadKind {
 }
 
 impl ThreadKind {
-    pub fn spreads_commands(self) -> bool {
+    pub(crate) fn spreads_commands(self) -> bool {
         matches!(self, ThreadKind::Command | ThreadKind::Repair)
     }
 }
 
 /// Background to an item that is needed to write the text of its beat.
 #[derive(Clone, Debug)]
-pub enum Note {
+pub(super) enum Note {
     /// The node called for an election after a message from `by`, or on its own if `by` is `None`.
     Prompted { node: NodeId, by: Option<NodeId> },
     /// In Ben-Or, the node proposed after receiving this many reports of 0 and of 1.
@@ -106,7 +106,7 @@ pub enum Note {
 
 /// What a handler has counted, and what it commits as a result.
 #[derive(Clone, Debug)]
-pub struct CommitCause {
+pub(super) struct CommitCause {
     pub rule: &'static CommitRule,
     /// The entry for which it has a quorum. That can be a no-op, a repeated command, or one that another node has
     /// committed.
@@ -121,7 +121,7 @@ pub struct CommitCause {
 
 /// The votes of a node in elections in which votes can change.
 #[derive(Clone, Debug)]
-pub struct VoteRecord {
+pub(super) struct VoteRecord {
     pub vote: Vote,
     /// The candidates for which it has voted before, each with the reason for which it last withdrew that vote.
     pub withdrawn: IndexMap<NodeId, Reason>,
@@ -129,7 +129,7 @@ pub struct VoteRecord {
 
 /// What one event contributes to a beat.
 #[derive(Clone, Debug)]
-pub struct Item {
+pub(super) struct Item {
     pub event: u32,
     /// The event in which it began. An election lasts until its messages have left.
     pub first_event: u32,
@@ -154,7 +154,7 @@ pub struct Item {
 
 impl Item {
     /// Returns an item that belongs to no thread and to no group.
-    pub fn new(event: u32, node: NodeId, claim: BeatClaim) -> Item {
+    pub(super) fn new(event: u32, node: NodeId, claim: BeatClaim) -> Item {
         Item {
             event,
             first_event: event,
@@ -172,28 +172,28 @@ impl Item {
     }
 
     /// Returns the item as a part of a thread and of a group.
-    pub fn within(self, thread: Option<Thread>, group: Option<u32>) -> Item {
+    pub(super) fn within(self, thread: Option<Thread>, group: Option<u32>) -> Item {
         Item { thread, group, ..self }
     }
 
     /// Returns its thread, and then the others that it completes.
-    pub fn threads(&self) -> impl Iterator<Item = Thread> {
+    pub(super) fn threads(&self) -> impl Iterator<Item = Thread> {
         let completed = |note: &Note| if let Note::Completes(thread) = note { Some(*thread) } else { None };
         self.thread.into_iter().chain(self.notes.iter().filter_map(completed))
     }
 
     /// Returns whether its thread is of this kind.
-    pub fn has_thread_kind(&self, kind: ThreadKind) -> bool {
+    pub(crate) fn has_thread_kind(&self, kind: ThreadKind) -> bool {
         self.thread.is_some_and(|thread| thread.kind == kind)
     }
 
     /// Returns the newest command in the item's first message.
-    pub fn sent_command(&self) -> Option<Command> {
+    pub(crate) fn sent_command(&self) -> Option<Command> {
         self.messages.first()?.commands().next_back()
     }
 
     /// Returns whether this item resets the limits on repetition, so that elections and commands are narrated again.
-    pub fn is_turning_point(&self) -> bool {
+    pub(crate) fn is_turning_point(&self) -> bool {
         match &self.claim {
             // A fault has messages if it only drops, delays or duplicates them, which changes little.
             BeatClaim::Faults(_) => self.messages.is_empty(),
@@ -202,14 +202,14 @@ impl Item {
     }
 
     /// Returns whether the item completes its attempt: a node is elected, or is the first to deliver.
-    pub fn wins(&self) -> bool {
+    pub(crate) fn wins(&self) -> bool {
         matches!(self.claim, BeatClaim::Leads { .. } | BeatClaim::Delivered { before: false, .. })
     }
 }
 
 impl Note {
     /// Returns the latest quorum count in `notes`.
-    pub fn support(notes: &[Note]) -> Option<Support> {
+    pub(crate) fn support(notes: &[Note]) -> Option<Support> {
         notes.iter().rev().find_map(|note| if let Note::Support(support) = note { Some(*support) } else { None })
     }
 }

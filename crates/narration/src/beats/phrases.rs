@@ -12,22 +12,22 @@ const CALL: Phrase = phrase(MessageRole::Call, "{from} sends {kind}", "{from} se
 const REPORT: Phrase = phrase(MessageRole::Report, "{from} send{s} {kind}", "{from} send{s} {kind} to {to}.", "");
 
 /// Returns all of a protocol's text templates.
-pub fn narration(protocol: &AnyProtocol) -> &'static Narration {
+pub(crate) fn narration(protocol: &AnyProtocol) -> &'static Narration {
     &consensus_views::protocols::view(protocol).narration
 }
 
 /// Returns whether the protocol defines its own phrases. If not, it is narrated with generic ones.
-pub fn are_defined(protocol: &AnyProtocol) -> bool {
+pub(crate) fn are_defined(protocol: &AnyProtocol) -> bool {
     !narration(protocol).phrases.is_empty()
 }
 
 /// Returns the name of a kind of message.
-pub fn kind_name(protocol: &AnyProtocol, kind: u8) -> &'static str {
+pub(crate) fn kind_name(protocol: &AnyProtocol, kind: u8) -> &'static str {
     protocol.message_kinds().get(usize::from(kind)).map_or("message", |kind| kind.name)
 }
 
 /// Returns the phrase of a kind of message. For a protocol without phrases, it follows from the purpose of the message.
-pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
+pub(super) fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
     if are_defined(protocol) {
         let Some(kind) = protocol.message_kinds().get(usize::from(kind)) else { return ROUTINE };
         let listed = narration(protocol).phrases.iter().find(|(name, _)| *name == kind.name);

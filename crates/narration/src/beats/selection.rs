@@ -21,11 +21,11 @@ use context::Category;
 use facts::SegmentFacts;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub use context::Context;
+pub(super) use context::Context;
 
 /// How an item appears in the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Choice {
+pub(crate) enum Choice {
     Narrated,
     /// The item is a repetition, but is narrated because nothing but further commands follows soon.
     Repeated,
@@ -36,14 +36,14 @@ pub enum Choice {
 }
 
 impl Choice {
-    pub fn is_narrated(self) -> bool {
+    fn is_narrated(self) -> bool {
         matches!(self, Choice::Narrated | Choice::Repeated)
     }
 }
 
 /// The choices made so far, which carry over from one segment to the next.
 #[derive(Clone, Default)]
-pub struct Selection {
+pub(crate) struct Selection {
     threads: BTreeMap<Thread, Choice>,
     /// The ids of the groups of items narrated since the last fault.
     groups: BTreeSet<u32>,
@@ -59,7 +59,7 @@ pub struct Selection {
 
 impl Selection {
     /// Returns the choice for each item of the segment.
-    pub fn choose(&mut self, context: &Context<'_>) -> Vec<Choice> {
+    pub(crate) fn choose(&mut self, context: &Context<'_>) -> Vec<Choice> {
         let mut facts = SegmentFacts::of(context);
         // A narration that begins shortly before a fault skips ahead to it. This applies only to the first segment.
         facts.is_prelude &= self.threads.is_empty() && !context.manual_delivery;

@@ -19,13 +19,13 @@ use consensus_protocols::protocol::{FieldValue, NodeId, NodeSet};
 use consensus_views::english;
 
 /// How a sentence refers to a no-op entry.
-pub const NO_OP: &str = "a no-op";
+pub(crate) const NO_OP: &str = "a no-op";
 /// The maximum number of nodes that a sentence names individually.
 const MAX_NAMED: usize = 5;
 
 /// The values for a template's placeholders. See the table at the top of this module.
 #[derive(Clone, Default)]
-pub struct Placeholders<'a> {
+pub(crate) struct Placeholders<'a> {
     pub from: NodeSet,
     /// Whether the verbs are in the past tense.
     pub past: bool,
@@ -47,12 +47,12 @@ pub struct Placeholders<'a> {
 
 impl Placeholders<'_> {
     /// Creates the values for a template that needs only a subject.
-    pub fn of(from: NodeSet) -> Self {
+    pub(super) fn of(from: NodeSet) -> Self {
         Placeholders { from, ..Placeholders::default() }
     }
 
     /// Returns `template` with its placeholders replaced. Inserted values are not expanded again.
-    pub fn fill(&self, template: &str) -> String {
+    pub(super) fn fill(&self, template: &str) -> String {
         let mut parts = template.split('{');
         let mut text = parts.next().unwrap_or_default().to_owned();
         for (name, rest) in parts.filter_map(|part| part.split_once('}')) {
@@ -117,12 +117,12 @@ impl Placeholders<'_> {
 }
 
 /// Lists the nodes by name, or returns a count such as "six nodes" if there are more than [`MAX_NAMED`].
-pub fn nodes(nodes: NodeSet) -> String {
+pub(super) fn nodes(nodes: NodeSet) -> String {
     if nodes.len() > MAX_NAMED { english::count(nodes.len(), "node", "nodes") } else { english::nodes(nodes) }
 }
 
 /// Lists the nodes that `node` has counted, with itself last. Returns `None` if there are more than [`MAX_NAMED`].
-pub fn nodes_with(counted: NodeSet, node: NodeId) -> Option<String> {
+pub(crate) fn nodes_with(counted: NodeSet, node: NodeId) -> Option<String> {
     let others = counted.iter().filter(|other| *other != node).map(|other| other.to_string());
     let names: Vec<String> = others.chain(counted.contains(node).then(|| format!("{node} itself"))).collect();
     (names.len() <= MAX_NAMED).then(|| english::joined(&names))

@@ -21,7 +21,7 @@ impl Twin {
     }
 
     /// Returns "first" or "second".
-    pub fn ordinal(self) -> &'static str {
+    pub(crate) fn ordinal(self) -> &'static str {
         if self == Twin::First { "first" } else { "second" }
     }
 }

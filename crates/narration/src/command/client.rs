@@ -18,7 +18,6 @@ const LONG_WAIT_US: u64 = 300_000;
 
 /// The state of a command's client at one moment.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Client {
     /// Whether the page's user sent the command, rather than the scenario's script.
     pub is_visitor: bool,

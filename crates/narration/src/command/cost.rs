@@ -17,7 +17,6 @@ use std::collections::BTreeMap;
 
 /// The cost of a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Cost {
     /// The number of consecutive message rounds from the request to the reply, or until now.
     pub delays: u32,
@@ -72,7 +71,7 @@ pub(super) struct Meter {
 }
 
 impl Meter {
-    pub fn new(command: Command, protocol: &AnyProtocol) -> Meter {
+    pub(super) fn new(command: Command, protocol: &AnyProtocol) -> Meter {
         Meter {
             command,
             is_leaderless: protocol.is_leaderless_log(),
@@ -91,12 +90,12 @@ impl Meter {
     }
 
     /// Returns whether the client has its reply, and no message or write for the command is under way.
-    pub fn is_settled(&self) -> bool {
+    pub(crate) fn is_settled(&self) -> bool {
         self.is_answered && self.in_flight.is_empty() && self.pending_writes.is_empty()
     }
 
     /// Accounts for the next event of the trace.
-    pub fn add(&mut self, event: &TraceEvent) {
+    pub(crate) fn add(&mut self, event: &TraceEvent) {
         let node = event.event.node.index();
         let arrived_round = self.remove_in_flight(event);
         self.received_round[node] = self.received_round[node].max(arrived_round.unwrap_or(0));

@@ -18,7 +18,6 @@ const FIRST_EXAMPLE_NUMBER: usize = 5;
 
 /// Why a typed command cannot be sent.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum CommandError {
     /// The text is too long, or contains a control character.
     #[error("A command has up to {max_chars} printable characters.")]

@@ -16,7 +16,7 @@ pub mod cost;
 pub mod input;
 pub mod progress;
 pub mod reads;
-pub mod states;
+pub(crate) mod states;
 mod suggestions;
 mod tracker;
 pub mod words;
@@ -36,7 +36,6 @@ use tracker::CommandTracker;
 
 /// What the page shows about commands at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct CommandView {
     /// The state of each node, or `None` if it is down or Byzantine. Empty if the run has no state to show.
     pub states: Vec<Option<NodeState>>,

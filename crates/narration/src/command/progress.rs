@@ -12,7 +12,6 @@ use consensus_views::state::{requests, run, waiting};
 
 /// The progress of a command at one moment. The node sets exclude Byzantine nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CommandProgress {
     /// The nodes that have the command in their logs. Empty once any node has applied it.
     pub logged: NodeSet,

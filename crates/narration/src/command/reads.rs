@@ -20,7 +20,6 @@ const EMPTY: &str = "empty";
 
 /// The value of a variable, as one node has reported it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     pub node: NodeId,
     pub variable: String,
@@ -36,7 +35,7 @@ pub(super) fn variable_in(text: &str) -> Option<&str> {
 }
 
 /// Returns the variable that a command reads, or `None` if it is no read.
-pub(super) fn variable_read_by(world: &World, command: Command) -> Option<String> {
+fn variable_read_by(world: &World, command: Command) -> Option<String> {
     let text = world.values().show(command.value);
     match world.clients().machine() {
         StateMachine::Log => variable_in(&text).map(str::to_owned),

@@ -16,7 +16,6 @@ use consensus_views::state::run;
 
 /// The contents of one node's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodeState {
     /// One text per variable, such as "x: 5". In a plain log, the variable of the latest command comes first.
     pub entries: Vec<String>,
@@ -69,7 +68,7 @@ impl NodeCommands {
 impl AppliedCommands {
     /// Returns the state of each node, or `None` for a node that is down or Byzantine. The result is empty if the run
     /// has no state to show. `latest_command` is the visitor's latest command.
-    pub fn states(&mut self, session: &Session, latest_command: Option<Command>) -> Vec<Option<NodeState>> {
+    pub(super) fn states(&mut self, session: &Session, latest_command: Option<Command>) -> Vec<Option<NodeState>> {
         let world = session.world();
         let names = variable_names(world);
         if names.is_empty() && !has_state_without_variables(world) {

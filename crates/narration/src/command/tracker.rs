@@ -45,7 +45,7 @@ pub(super) struct CommandTracker {
 impl CommandTracker {
     /// Returns up-to-date trackers for the commands that the visitor follows, the oldest first. Reuses those of
     /// `previous` that are still valid.
-    pub fn update_all(mut previous: Vec<CommandTracker>, session: &Session) -> Vec<CommandTracker> {
+    pub(crate) fn update_all(mut previous: Vec<CommandTracker>, session: &Session) -> Vec<CommandTracker> {
         let world = session.world();
         previous.retain(|tracker| tracker.interventions == session.interventions());
         let track = |request: ClientOperation| {
@@ -78,12 +78,12 @@ impl CommandTracker {
     }
 
     /// Returns whether the last event of `world` has completed the command.
-    pub fn ends_now(&self, world: &World) -> bool {
+    pub(crate) fn ends_now(&self, world: &World) -> bool {
         self.completed_after == Some(world.events())
     }
 
     /// Replays until `event_count` events have happened, but at most `RECENT_EVENTS` past the request.
-    pub fn advance(&mut self, event_count: u32) {
+    pub(super) fn advance(&mut self, event_count: u32) {
         let request_event = self.request_event();
         let limit = event_count.min(request_event + RECENT_EVENTS);
         while let Some(tracer) = self.tracer.as_mut().filter(|tracer| tracer.world().events() < limit) {
@@ -116,22 +116,22 @@ impl CommandTracker {
     }
 
     /// Returns whether the command has been in a log at some time up to `world`.
-    pub fn was_logged(&self, world: &World) -> bool {
+    pub(crate) fn was_logged(&self, world: &World) -> bool {
         self.logged_after.is_some_and(|after| after <= world.events())
     }
 
     /// Returns the answer if the command is a read, and has its reply in `world`.
-    pub fn reading(&self, world: &World) -> Option<&Reading> {
+    pub(crate) fn reading(&self, world: &World) -> Option<&Reading> {
         self.operation(world).answered.and(self.reading.as_ref())
     }
 
     /// Returns whether an intervention has followed the reply.
-    pub fn has_change_after_reply(&self, world: &World) -> bool {
+    pub(crate) fn has_change_after_reply(&self, world: &World) -> bool {
         let reply = self.operation(world).answered.zip(world.interventions().last());
         reply.is_some_and(|((_, reply_event, _), last)| last.event > reply_event.into())
     }
 
-    pub fn command(&self) -> Command {
+    pub(super) fn command(&self) -> Command {
         self.request.command
     }
 
@@ -141,30 +141,30 @@ impl CommandTracker {
     }
 
     /// Returns the operation as it is in `world`.
-    pub fn operation(&self, world: &World) -> ClientOperation {
+    pub(crate) fn operation(&self, world: &World) -> ClientOperation {
         *requests::invoked_in(world, self.request_event()).unwrap_or(&self.request)
     }
 
     /// Returns whether the command is under way in `world`, or the last event has completed it.
-    pub fn is_current(&self, world: &World) -> bool {
+    pub(crate) fn is_current(&self, world: &World) -> bool {
         world.events() <= self.end()
     }
 
     /// Returns the number of events after which the command is complete, or is no longer followed.
-    pub fn end(&self) -> u32 {
+    pub(super) fn end(&self) -> u32 {
         self.completed_after.unwrap_or(self.request_event() + RECENT_EVENTS)
     }
 
     /// Returns whether the command is current, or is complete and no intervention has followed.
     ///
     /// The command's progress is displayed only while it is current, but its cost stays visible for this longer time.
-    pub fn is_shown(&self, world: &World) -> bool {
+    pub(crate) fn is_shown(&self, world: &World) -> bool {
         let last_intervention = world.interventions().last().map_or(0, |intervention| intervention.event);
         self.is_current(world) || self.completed_after.is_some_and(|end| last_intervention < end.into())
     }
 
     /// Returns the cost after this number of events.
-    pub fn cost_at(&self, events: u32) -> Cost {
+    pub(crate) fn cost_at(&self, events: u32) -> Cost {
         self.costs.iter().rfind(|(after, _)| *after <= events).map_or_else(Cost::default, |(_, cost)| *cost)
     }
 }

@@ -16,7 +16,6 @@ pub fn is_retransmitted(world: &World, id: u32) -> bool {
 
 /// A fault that delays a message, or will lose it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Obstacle {
     /// This node is down. It is the receiver or, on an ordered link, the sender: a crash at either end breaks the
     /// connection.

@@ -1,7 +1,7 @@
 //! Protocol-independent text for the panel that shows one message in flight.
 
-pub const YES: &str = "yes";
-pub const NO: &str = "no";
+pub(crate) const YES: &str = "yes";
+pub(crate) const NO: &str = "no";
 /// Shown for a field that holds no command or no log index.
 pub const NONE: &str = "none";
 

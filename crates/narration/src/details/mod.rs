@@ -4,7 +4,7 @@ pub mod arrival;
 pub mod message_words;
 pub mod messages;
 pub mod node;
-pub mod node_words;
+pub(crate) mod node_words;
 pub mod properties;
 mod timer;
 pub mod words;

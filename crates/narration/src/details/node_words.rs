@@ -5,7 +5,7 @@ use consensus_protocols::protocol::{TimerPurpose, Wait};
 use consensus_views::english::{count, nodes};
 
 /// Says what a node does when a timer fires. `election_action` is the protocol's phrase for [`TimerPurpose::Election`].
-pub fn timer(timer: &PendingTimer, election_action: &str) -> String {
+pub(crate) fn timer(timer: &PendingTimer, election_action: &str) -> String {
     let when = timer.due_us.map_or_else(String::new, |us| format!(" in {} ms", us / 1000));
     let action = match timer.purpose {
         TimerPurpose::Election => election_action,
@@ -26,7 +26,7 @@ pub(super) fn meaning(meaning: &str, value: &str) -> String {
 }
 
 /// Says what a node waits for. `position_word` is the protocol's term for a log index, such as "slot".
-pub fn wait(wait: &Wait, position_word: &str) -> String {
+pub(crate) fn wait(wait: &Wait, position_word: &str) -> String {
     match wait {
         Wait::Quorum { what, have, need, .. } => {
             let so_far = if have.is_empty() { "none".to_owned() } else { nodes(*have) };

@@ -6,7 +6,6 @@ use crate::details::properties::PropertyLine;
 use consensus_protocols::protocol::Problem;
 use consensus_protocols::protocol::{MessageKind, NodeId};
 use consensus_simulation::properties::Name;
-use consensus_views::protocols::neutral;
 
 // Headings and notes.
 pub const LABEL: &str = "Details";
@@ -47,15 +46,12 @@ pub const ISOLATE: &str = "Cut it off";
 pub const SLOW: &str = "Slow it down";
 pub const FAST: &str = "Remove the slowdown";
 pub const SKEW: &str = "Set its clock ahead by 200 ms";
-pub const WRITE: &str = "Write to it";
 pub const LINKS: &str = "Its links";
 pub const SEE_AS: &str = "See only what it knows";
-pub const SEE_ALL: &str = "See everything again";
+pub(crate) const SEE_ALL: &str = "See everything again";
 
 // The links of a node.
 pub const CUT: &str = "Cut";
-pub const JOIN: &str = "Reconnect";
-pub const SLOW_LINK: &str = "+200 ms";
 
 // The partition dialog.
 pub const PARTITION: &str = "Partition the network";
@@ -82,7 +78,7 @@ pub fn status(line: &PropertyLine, problem: Problem) -> &'static str {
 }
 
 /// Explains why a node is down.
-pub fn not_up(started: bool) -> &'static str {
+pub(crate) fn not_up(started: bool) -> &'static str {
     if started { "It has crashed: its memory is lost, but its disk is not." } else { "It has not started yet." }
 }
 
@@ -99,11 +95,6 @@ pub fn fire(timer: &str) -> String {
     format!("Let its {timer} timer fire")
 }
 
-/// Describes the arrival of a message when the protocol is not known. Guesses from its name whether it is a vote.
-pub fn arrival(from: NodeId, to: NodeId, kind: &MessageKind, positive: bool) -> String {
-    arrival_of(from, to, kind, positive, neutral::is_named_as_vote(kind))
-}
-
 /// Describes the arrival of a message. "Yes" or "no" precedes the message's name, because the line may be truncated.
 pub(crate) fn arrival_of(from: NodeId, to: NodeId, kind: &MessageKind, positive: bool, is_vote: bool) -> String {
     let yes = if is_vote { "yes: " } else { "" };
@@ -112,17 +103,17 @@ pub(crate) fn arrival_of(from: NodeId, to: NodeId, kind: &MessageKind, positive:
 }
 
 /// Returns the prefix for an event in which `node` becomes the leader.
-pub fn elects(node: NodeId) -> String {
+pub(crate) fn elects(node: NodeId) -> String {
     format!("{node} is elected: ")
 }
 
 /// Returns the suffix for an event in which a client sends the command `name`.
-pub fn with_command(name: &str) -> String {
+pub(crate) fn with_command(name: &str) -> String {
     format!(" for {name}")
 }
 
 /// Returns the prefix for an event that commits the command `name`.
-pub fn confirms(name: &str) -> String {
+pub(crate) fn confirms(name: &str) -> String {
     format!("{name} is committed: ")
 }
 

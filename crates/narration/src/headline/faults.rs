@@ -17,7 +17,7 @@ struct Fault {
 }
 
 impl Faults {
-    pub fn of(world: &World) -> Faults {
+    pub(super) fn of(world: &World) -> Faults {
         use EventKind::*;
         // The visitor who tells a story by hand has not broken anything by taking over.
         let counts_take_over = !is_played_by_hand(world);
@@ -39,24 +39,24 @@ impl Faults {
     }
 
     /// Returns the latest fault or repair.
-    pub fn last(&self) -> Option<Event> {
+    pub(super) fn last(&self) -> Option<Event> {
         self.events.last().map(|fault| fault.event)
     }
 
     /// Returns the index of the latest crash in the trace.
-    pub fn last_crash(&self) -> Option<u32> {
+    pub(crate) fn last_crash(&self) -> Option<u32> {
         self.events.iter().rfind(|fault| fault.event.kind == EventKind::Crash).map(|fault| fault.trace_index)
     }
 
     /// Returns the time of the last partition or cut, µs.
-    pub fn last_cut(&self) -> Option<u64> {
+    pub(crate) fn last_cut(&self) -> Option<u64> {
         let cut =
             self.events.iter().rfind(|fault| matches!(fault.event.kind, EventKind::Partition | EventKind::Cut))?;
         Some(cut.event.at)
     }
 
     /// Returns whether the previous leader crashed or was paused, or a clock was changed, before the last election.
-    pub fn may_have_caused_last_election(&self, world: &World) -> bool {
+    pub(crate) fn may_have_caused_last_election(&self, world: &World) -> bool {
         let mut leaderships = world.leaderships().iter().rev();
         let (Some(last), Some(previous)) = (leaderships.next(), leaderships.next()) else { return false };
         let mut events = self.events.iter().map(|fault| fault.event);
@@ -67,7 +67,7 @@ impl Faults {
     }
 
     /// Returns whether no node has crashed and no message was lost.
-    pub fn no_crash_or_loss(&self, world: &World) -> bool {
+    pub(crate) fn no_crash_or_loss(&self, world: &World) -> bool {
         self.last_crash().is_none() && world.message_counts().iter().all(|counts| counts.dropped == 0)
     }
 }

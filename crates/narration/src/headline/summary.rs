@@ -93,34 +93,34 @@ pub(crate) struct Situation<'a> {
 
 impl Situation<'_> {
     /// Returns the quorum size and the number of members. A protocol without quorums needs every member.
-    pub fn quorum(self) -> QuorumSize {
+    pub(crate) fn quorum(self) -> QuorumSize {
         let members = self.world.members().len();
         QuorumSize { need: self.cluster.need.unwrap_or(members), members }
     }
 
     /// Returns the nodes of `among` that `node` reaches in both directions, itself included.
-    pub fn reachable(self, node: NodeId, among: NodeSet) -> NodeSet {
+    pub(crate) fn reachable(self, node: NodeId, among: NodeSet) -> NodeSet {
         self.world.network().neighbors(node, among)
     }
 
     /// Returns whether the protocol is built in, and is not a deliberately broken variant.
-    pub fn is_correct_protocol(self) -> bool {
+    pub(crate) fn is_correct_protocol(self) -> bool {
         consensus_views::state::origin::is_correct_built_in(self.world.scenario())
     }
 
     /// Returns whether the protocol is correct and the run meets all assumptions that its safety depends on.
-    pub fn is_safe(self) -> bool {
+    pub(crate) fn is_safe(self) -> bool {
         let may_leave_model = safety::rests_on_bounds(self.world.scenario().protocol) && has_slowdown(self.world);
         self.is_correct_protocol() && !may_leave_model && safety::outside_model(self.world).is_none()
     }
 
     /// Returns whether a script is still delivering the messages, so that an intervention would break its later steps.
-    pub fn follows_script(self) -> bool {
+    pub(crate) fn follows_script(self) -> bool {
         self.cluster.manual && self.cluster.scripted
     }
 
     /// Returns which nodes are crashed, paused or recovering.
-    pub fn unavailable_nodes(self) -> Vec<NodeClaim> {
+    pub(crate) fn unavailable_nodes(self) -> Vec<NodeClaim> {
         let crashed = self.cluster.crashed();
         let running = run::running(self.world);
         let paused = self.world.up().difference(running);
@@ -135,12 +135,12 @@ impl Situation<'_> {
     }
 
     /// Describes the partition, if the nodes are split into disconnected groups.
-    pub fn partition(self) -> Option<NodeClaim> {
+    pub(crate) fn partition(self) -> Option<NodeClaim> {
         if self.cluster.divided() { self.cut() } else { None }
     }
 
     /// Describes any loss of connectivity: single cut links, an isolated node or a partition.
-    pub fn cut(self) -> Option<NodeClaim> {
+    pub(crate) fn cut(self) -> Option<NodeClaim> {
         match &self.cluster.sides[..] {
             [_] => (!self.cluster.cuts.is_empty()).then_some(NodeClaim::SomeCuts),
             [one, rest] | [rest, one] if one.nodes.len() == 1 && rest.nodes.len() > 1 => {

@@ -34,7 +34,6 @@ const OPTIONS_SEPARATOR: char = '\0';
 
 /// Why a history file cannot be checked.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum HistoryFileError {
     /// The text is longer than `max_bytes`.
     #[error("{}", words::too_large(*.max_bytes))]

@@ -7,7 +7,6 @@ use consensus_views::state::requests::{self, RECENT_EVENTS};
 
 /// A crash or a retry. `at` is a time on the axis of [`Clients`](super::Clients), where idle periods are shortened.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Incident {
     Crash {
         at: u64,

@@ -10,7 +10,6 @@ mod run_timeline;
 mod time_axis;
 pub mod words;
 
-use crate::clients::history_file::{HistoryFileError, JudgedHistory};
 use serde::{Deserialize, Serialize};
 
 pub use run_conflict::LastConflict;
@@ -115,13 +114,6 @@ pub struct Clients {
     pub answers: Answers,
 }
 
-impl Clients {
-    /// Builds the view of a history file.
-    pub fn of_file(text: &str) -> Result<Clients, HistoryFileError> {
-        JudgedHistory::of_file(text).map(|judged| judged.clients)
-    }
-}
-
 impl Conflict {
     /// Picks the pair that best illustrates a conflict: the operation that completed last, and the latest one that
     /// completed before its invocation (or else the latest concurrent one). `shown` must include all of `conflicting`.
@@ -199,7 +191,7 @@ mod tests {
 
     #[test]
     fn the_example_file_has_a_conflict() {
-        let clients = Clients::of_file(words::EXAMPLE).unwrap();
+        let clients = super::history_file::JudgedHistory::of_file(words::EXAMPLE).unwrap().clients;
         assert_eq!((clients.rows.join(""), clients.all, clients.unknown), ("012".to_owned(), 4, 0));
         let Answers::Impossible(Some(conflict)) = &clients.answers else { panic!("{clients:?}") };
         let [first, second] = conflict.pair.map(|index| &clients.operations[index]);

@@ -27,7 +27,7 @@ pub(super) struct Naming<'a> {
 impl Naming<'_> {
     /// Creates the naming for a run. `conflict` holds the operations that violate linearizability. If their log indexes
     /// are ordered differently from their replies, the indexes would hide the conflict, so the replies are shown.
-    pub fn of<'a>(world: &'a World, conflict: &[&ClientOperation]) -> Naming<'a> {
+    pub(super) fn of<'a>(world: &'a World, conflict: &[&ClientOperation]) -> Naming<'a> {
         let orders_differ = |left: &ClientOperation, right: &ClientOperation| {
             let by_reply = reply_length(left).cmp(&reply_length(right));
             let by_index = index_in_log(world, left).cmp(&index_in_log(world, right));
@@ -39,7 +39,7 @@ impl Naming<'_> {
     }
 
     /// Returns "you" for the visitor, and otherwise "A", "B" and so on, with the workload clients first.
-    pub fn client(&self, id: ClientId) -> String {
+    pub(super) fn client(&self, id: ClientId) -> String {
         match self.visitor_rows.get(&id) {
             Some(0) => VISITOR.to_owned(),
             Some(row) => format!("{VISITOR} ({})", row + 1),
@@ -51,7 +51,7 @@ impl Naming<'_> {
     }
 
     /// Returns the log index to show for an append, or `None` if it has no reply yet or the protocol has no log.
-    pub fn log_index(&self, operation: &ClientOperation) -> Option<u64> {
+    pub(crate) fn log_index(&self, operation: &ClientOperation) -> Option<u64> {
         if !run::is_log(self.world) {
             return None;
         }

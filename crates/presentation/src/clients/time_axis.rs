@@ -25,7 +25,7 @@ struct Skip {
 
 impl TimeAxis {
     /// Builds the axis for `operations`, which must be in order of invocation.
-    pub fn new(operations: &[&ClientOperation], now: u64) -> TimeAxis {
+    pub(super) fn new(operations: &[&ClientOperation], now: u64) -> TimeAxis {
         let mut axis = TimeAxis { mean_latency: mean_latency(operations).max(MIN_LATENCY_US), skips: Vec::new() };
         let mut busy_until = 0;
         for operation in operations {
@@ -52,7 +52,7 @@ impl TimeAxis {
     }
 
     /// Converts a simulated time to an axis time. All times in a skipped interval map to the end of that interval.
-    pub fn convert(&self, at: u64) -> u64 {
+    pub(super) fn convert(&self, at: u64) -> u64 {
         let (earlier, later) = self.skips.split_at(self.skips.partition_point(|skip| skip.end <= at));
         let axis_time = at - earlier.last().map_or(0, |skip| skip.total_skipped);
         match later.first() {
@@ -63,7 +63,7 @@ impl TimeAxis {
 
     /// Returns an axis length that covers `duration` with a margin, and has room for `capacity` average operations.
     /// The length grows in steps of 50%, so that the scale rarely changes.
-    pub fn span(&self, duration: u64, capacity: usize) -> u64 {
+    pub(crate) fn span(&self, duration: u64, capacity: usize) -> u64 {
         let margin = self.mean_latency / 2;
         let needed = (duration + margin).max(self.mean_latency * capacity as u64);
         let mut span = MIN_SPAN_US;

@@ -23,7 +23,7 @@ pub const ORDER: (&str, &str) = ("The best attempt at one order", "one operation
 pub const DOES_NOT_FIT: &str = "does not fit here";
 pub const UNKNOWN: &str = "?";
 /// The value of a register before anything is written.
-pub const NOTHING: &str = "nothing";
+pub(crate) const NOTHING: &str = "nothing";
 
 // The timeline's legend.
 pub const CONFIRMED: &str = "completed";
@@ -68,12 +68,12 @@ pub fn incident(incident: &Incident) -> String {
 }
 
 /// Returns the error for a file larger than `max_bytes`.
-pub fn too_large(max_bytes: usize) -> String {
+pub(crate) fn too_large(max_bytes: usize) -> String {
     format!("The file is larger than {} MB. Use “consensus linearize” for it.", max_bytes >> 20)
 }
 
 /// Returns the error for a file that the parser rejects.
-pub fn unreadable(cause: &str) -> String {
+pub(crate) fn unreadable(cause: &str) -> String {
     format!("This text cannot be read as a history: {cause}.")
 }
 

@@ -38,7 +38,7 @@ pub(super) struct ActiveRun {
 }
 
 impl ActiveRun {
-    pub fn new(bar: usize, world: World, observer: Option<StallObserver>) -> ActiveRun {
+    pub(super) fn new(bar: usize, world: World, observer: Option<StallObserver>) -> ActiveRun {
         ActiveRun {
             bar,
             entries: BTreeSet::new(),
@@ -56,7 +56,7 @@ impl ActiveRun {
     }
 
     /// Returns whether the last event has committed a new entry, on any branch of the log.
-    pub fn poll_commit(&mut self) -> bool {
+    pub(crate) fn poll_commit(&mut self) -> bool {
         let known = self.entries.len();
         for (node, seen) in NodeId::all(self.seen_deliveries.len()).zip(&mut self.seen_deliveries) {
             let delivered = &self.world.application(node).delivered;
@@ -70,7 +70,7 @@ impl ActiveRun {
     }
 
     /// Checks for a quorum if the last event was a step of the script.
-    pub fn note_faults(&mut self) {
+    pub(crate) fn note_faults(&mut self) {
         if self.next_step != self.world.next_step() {
             self.next_step = self.world.next_step();
             self.has_lacked_quorum |= !self.world.can_progress();
@@ -79,7 +79,7 @@ impl ActiveRun {
 
     /// Ends the interval since the last commit, at a new commit (`recovers`) or at the end of the run. Records a long
     /// interval as a gap, and returns it as a stall if the run is drawn.
-    pub fn close_interval(&mut self, now: u64, recovers: bool) -> Option<Stall> {
+    pub(crate) fn close_interval(&mut self, now: u64, recovers: bool) -> Option<Stall> {
         let committed = self.world.max_delivered_index();
         // The time before the first commit is start-up rather than a stall, unless the run never commits.
         let is_start_up = self.first_commit_at.is_none() && committed > 0;

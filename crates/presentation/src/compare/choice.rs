@@ -15,7 +15,6 @@ const PARTITION_DURATION_US: u64 = 2_000_000;
 
 /// The fault that is injected into every run of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FaultChoice {
     /// The faults of the user's own run.
     Own,
@@ -34,7 +33,6 @@ pub enum FaultChoice {
 
 /// Why a [`FaultChoice`] cannot be applied to a run.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum FaultChoiceError {
     /// The protocol rejects the run's settings.
     #[error(transparent)]

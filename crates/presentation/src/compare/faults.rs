@@ -135,7 +135,6 @@ fn ends_fault(later: &Verb, fault: &Verb, nodes: u8) -> bool {
 
 /// The layout of one fault in the chart. Coordinates are in pixels from the start of the time axis.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Mark {
     /// The row, from 0 at the top.
     pub row: usize,

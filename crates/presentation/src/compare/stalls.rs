@@ -13,7 +13,6 @@ use consensus_views::state::run;
 
 /// An interval in which a run commits nothing.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Stall {
     pub from: u64,
     pub to: u64,
@@ -30,7 +29,6 @@ pub struct Stall {
 
 /// An interval of a stall during which the reason stays the same.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Spell {
     pub from: u64,
     pub to: u64,
@@ -41,7 +39,6 @@ pub struct Spell {
 
 /// Why a run commits nothing. If several reasons apply, only the most fundamental is reported.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Reason {
     /// The run cannot progress without an intervention. Holds the engine's explanation.
     Stuck(String),
@@ -133,13 +130,13 @@ pub(super) struct StallObserver {
 
 impl StallObserver {
     /// Discards all spells, because the run has committed a command at `now`.
-    pub fn restart(&mut self, now: u64) {
+    pub(super) fn restart(&mut self, now: u64) {
         self.spells.clear();
         self.polled_at = now;
     }
 
     /// Records the current reason if the poll interval has passed. Does only a small part of any experiments.
-    pub fn poll(&mut self, world: &World) {
+    pub(crate) fn poll(&mut self, world: &World) {
         if world.now() < self.polled_at + POLL_INTERVAL_US {
             return;
         }
@@ -150,7 +147,7 @@ impl StallObserver {
     }
 
     /// Returns whether the same state has to be polled again.
-    pub fn is_busy(&self) -> bool {
+    pub(crate) fn is_busy(&self) -> bool {
         self.watch.is_busy()
     }
 
@@ -172,7 +169,7 @@ impl StallObserver {
 
     /// Returns the stall that ends with the latest event of `world`. `recovers` says whether that event commits a
     /// command.
-    pub fn finish_stall(&mut self, (from, to): (u64, u64), world: &World, recovers: bool) -> Stall {
+    pub(crate) fn finish_stall(&mut self, (from, to): (u64, u64), world: &World, recovers: bool) -> Stall {
         if !recovers || self.spells.is_empty() {
             self.record(world, world.now().min(to));
         }

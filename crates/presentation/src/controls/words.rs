@@ -5,7 +5,7 @@ use consensus_simulation::scenario::{Action, Model, Scenario, Verb};
 use consensus_views::english::{joined, lower, nodes};
 use consensus_views::interventions;
 
-pub const REPAIR_ALL: &str = "Repair everything";
+pub(crate) const REPAIR_ALL: &str = "Repair everything";
 pub const ADD_FAULT: &str = "Add a fault";
 pub const FAULTS_IN_PICTURE: &str = "For the faults of a node, a link or a message, click it in the picture.";
 pub const FAULTY_NETWORK: &str = "In the network";
@@ -36,7 +36,7 @@ pub(crate) const CHANGED_AUDIENCES: &str = "who hears each copy";
 const MAX_NAMED_NODES: usize = 3;
 
 /// Returns the label of the button that undoes a change, as in "Undo: crash n2".
-pub fn undo(change: &str) -> String {
+pub(crate) fn undo(change: &str) -> String {
     format!("Undo: {change}")
 }
 

@@ -15,7 +15,6 @@ pub struct NumberFormat {
 
 /// Why a text is not a valid number or range.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum NumberError {
     #[error("Enter {0}.")]
     Invalid(NumberFormat),

@@ -4,7 +4,6 @@ use super::words;
 
 /// A run that shows a term, and the lesson that teaches it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Example {
     /// The name of a bundled scenario, or `None` if only the lesson demonstrates the term. For a technique that is not
     /// simulated, the lesson covers the closest topic.
@@ -21,7 +20,6 @@ pub struct Example {
 
 /// A tool of the page that acts on the present run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Tool {
     /// The model checker.
     Check,

@@ -9,7 +9,7 @@ pub const NOT_FOUND: &str = "The glossary has no such term.";
 pub const TERMS: &str = "Terms:";
 
 /// Returns the heading of a section.
-pub fn section(section: Section) -> &'static str {
+pub(crate) fn section(section: Section) -> &'static str {
     match section {
         Section::Networks => "Networks and faults",
         Section::Protocols => "Protocols",

@@ -30,22 +30,6 @@ pub enum Point {
     Disagreement,
 }
 
-impl Cell {
-    /// Returns the behaviour that this cell demonstrates without an adversary.
-    pub fn point(self) -> Point {
-        self.trial_without_adversary().point()
-    }
-
-    /// Returns a scenario that demonstrates [`Cell::point`].
-    pub fn example(self) -> Scenario {
-        self.trial_without_adversary().example()
-    }
-
-    fn trial_without_adversary(self) -> Trial {
-        Trial { cell: self, adversary: false, byzantine: false }
-    }
-}
-
 impl Trial {
     /// Returns the behaviour that theory predicts for this trial.
     pub fn point(self) -> Point {

@@ -28,7 +28,6 @@ pub use table::{Column, Outcome, Row, Section, Square, Verdict};
 use consensus_engine::session::Session;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeId, Problem, TimingModel};
-use consensus_protocols::protocols::registry;
 use consensus_simulation::diagnosis::stall;
 use consensus_simulation::properties::{Property, Status};
 use consensus_simulation::scenario::condition::NodeState;
@@ -67,9 +66,6 @@ const ADVERSARY_LIMIT_US: u64 = 30_000_000;
 const SLOW_LIMIT_US: u64 = 60_000_000;
 /// The time at which the adversary starts in a run with clients, µs.
 const ADVERSARY_US: u64 = setup::OPENING_US + 50_000;
-
-/// The problems that the protocols solve.
-pub const PROBLEMS: [Problem; 3] = [Problem::Replication, Problem::Consensus, Problem::Broadcast];
 
 /// One combination of a protocol and a network model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -122,7 +118,7 @@ impl Cell {
     }
 
     /// Returns the time that its curves show, µs.
-    pub fn span(self) -> u64 {
+    fn span(self) -> u64 {
         span(self.protocol.problem)
     }
 
@@ -251,13 +247,8 @@ impl Results {
     }
 }
 
-/// Returns the protocols that solve a problem.
-pub fn protocols(problem: Problem) -> impl Iterator<Item = &'static AnyProtocol> {
-    registry::ALL.iter().copied().filter(move |info| info.problem == problem)
-}
-
 /// Returns the length of the time axis for the protocols that solve `problem`, µs.
-pub fn span(problem: Problem) -> u64 {
+fn span(problem: Problem) -> u64 {
     if problem == Problem::Consensus { DECISION_US } else { LIMIT_US }
 }
 

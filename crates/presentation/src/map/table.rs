@@ -126,7 +126,7 @@ impl Square {
     }
 
     /// Returns the theoretical guarantees, assuming that no node is Byzantine.
-    pub fn promise(self) -> Promise {
+    pub(crate) fn promise(self) -> Promise {
         Promise::of(self.row.first, self.column.model())
     }
 

@@ -13,7 +13,7 @@ use std::sync::Arc;
 /// The longest delay in each run. The first is the usual Δ.
 pub const DELAYS_MS: [u64; 6] = [36, 150, 300, 600, 1200, 2000];
 /// The virtual duration of each run.
-pub const DURATION_US: u64 = 40_000_000;
+pub(crate) const DURATION_US: u64 = 40_000_000;
 
 /// The result of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,14 +5,14 @@ use consensus_engine::session::Session;
 use consensus_simulation::simulation::{EventKind, Values, World};
 use consensus_views::colour;
 
-pub use consensus_stage::scene::Request;
+pub(crate) use consensus_stage::scene::Request;
 
 /// How many of the latest client operations are searched for the one that a request belongs to.
 const MAX_SEARCHED_OPERATIONS: usize = 100;
 
 /// A copy of the run that is slightly ahead of playback, and the upcoming requests found in it.
 #[derive(Default)]
-pub struct Ahead {
+pub(crate) struct Ahead {
     world: Option<World>,
     /// The session's branch at the last update.
     branch: usize,
@@ -25,7 +25,7 @@ pub struct Ahead {
 
 impl Ahead {
     /// Advances the copy to the time `until` (µs). Takes a fresh copy first if the session has changed or jumped.
-    pub fn follow(&mut self, session: &Session, until: u64) {
+    pub(crate) fn follow(&mut self, session: &Session, until: u64) {
         let cursor = session.world().events();
         let intervention_count = session.interventions().len();
         let is_same_run = session.branch() == self.branch && intervention_count == self.intervention_count;
@@ -46,12 +46,12 @@ impl Ahead {
     }
 
     /// Returns the table of value names, including those of the upcoming requests.
-    pub fn values(&self) -> Option<&Values> {
+    pub(crate) fn values(&self) -> Option<&Values> {
         self.world.as_ref().map(World::values)
     }
 
     /// Returns the commands on their way from their clients.
-    pub fn requests(&self) -> &[Request] {
+    pub(crate) fn requests(&self) -> &[Request] {
         &self.requests
     }
 }

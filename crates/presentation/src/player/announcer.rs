@@ -29,7 +29,6 @@ const MAX_EFFECT_DELAY_US: u64 = 100_000;
 
 /// A text for a screen reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Announcement {
     pub text: String,
     /// Whether it comes from a lesson, a challenge or a slide, which can be in another language.

@@ -86,7 +86,7 @@ impl Player {
     }
 
     /// Replaces the run by calling `open`, and records a revision. Opening clears the undo history, so it is restored.
-    pub(super) fn revise_by<E>(
+    fn revise_by<E>(
         &mut self,
         description: &'static str,
         open: impl FnOnce(&mut Player) -> Result<(), E>,

@@ -6,7 +6,6 @@ use thiserror::Error;
 
 /// Why the player cannot start a scenario.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum StartError {
     /// The scenario fails validation.
     #[error(transparent)]

@@ -5,7 +5,7 @@
 //! The submodules add further methods to [`Player`]. Each error displays as one sentence for the visitor.
 
 mod advance;
-pub mod ahead;
+pub(crate) mod ahead;
 mod algorithm;
 mod announcer;
 mod captions;

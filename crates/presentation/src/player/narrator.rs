@@ -47,7 +47,7 @@ pub struct BeatBookmark {
 
 /// A story, the current beat in it, and the state of that beat's animation.
 #[derive(Clone)]
-pub struct Narrator {
+pub(crate) struct Narrator {
     story: Story,
     /// The event at which the story began, before any beats were prepended.
     origin: u32,
@@ -87,7 +87,7 @@ impl Narrator {
         }
     }
 
-    pub fn is_automatic(&self) -> bool {
+    pub(crate) fn is_automatic(&self) -> bool {
         self.automatic
     }
 

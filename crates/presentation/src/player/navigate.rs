@@ -4,8 +4,6 @@
 use super::Player;
 use consensus_engine::session::Session;
 
-/// The maximum number of events to search for the next milestone.
-const MAX_SEARCHED_EVENTS: u32 = 20_000;
 /// How long before the first event playback starts after a rewind, µs.
 const LEAD_IN_US: u64 = 2_000;
 
@@ -74,26 +72,5 @@ impl Player {
     /// Goes to the last computed event.
     pub fn end(&mut self) {
         self.navigate(|session| session.seek(session.head().events()));
-    }
-
-    /// Goes to the next milestone, simulating further if necessary. Returns false if none is within the search limit.
-    pub fn next_milestone(&mut self) -> bool {
-        self.navigate(|session| {
-            for _ in 0..MAX_SEARCHED_EVENTS {
-                let before = session.world().trace().milestones.len();
-                if session.next_at().is_none() || !session.step() {
-                    return false;
-                }
-                if session.world().trace().milestones.len() > before {
-                    return true;
-                }
-            }
-            false
-        })
-    }
-
-    /// Goes to the previous milestone. Returns false if there is none.
-    pub fn previous_milestone(&mut self) -> bool {
-        self.navigate(Session::previous_milestone)
     }
 }

@@ -28,7 +28,7 @@ const EASE_MS: f64 = 140.0;
 
 /// The factor by which time passes faster or slower than at the chosen speed.
 #[derive(Clone, Copy, Debug)]
-pub struct Pace {
+pub(crate) struct Pace {
     factor: f64,
     /// The number of events for which `busy` and `min_factor` were computed.
     examined: u32,
@@ -48,17 +48,17 @@ impl Default for Pace {
 
 impl Pace {
     /// Starts the introduction at the displayed time `shown`, µs.
-    pub fn introduce(&mut self, shown: f64) {
+    pub(crate) fn introduce(&mut self, shown: f64) {
         self.introduced_until = shown + INTRODUCTION_US;
     }
 
     /// Returns whether the introduction is in progress. Any intervention ends it.
-    pub fn introduces(&self, session: &Session, shown: f64) -> bool {
+    pub(crate) fn introduces(&self, session: &Session, shown: f64) -> bool {
         shown < self.introduced_until && session.interventions().is_empty()
     }
 
     /// Returns whether playback is fast-forwarding through an idle period.
-    pub fn quiet(&self) -> bool {
+    pub(crate) fn quiet(&self) -> bool {
         self.factor > FAST_FORWARD_THRESHOLD
     }
 
@@ -69,7 +69,7 @@ impl Pace {
 
     /// Updates the factor after `elapsed_ms` of real time, and returns it. `shown` is the displayed time in µs, and
     /// `speed` is the chosen speed.
-    pub fn advance(
+    pub(crate) fn advance(
         &mut self,
         session: &Session,
         shown: f64,

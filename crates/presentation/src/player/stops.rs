@@ -60,7 +60,7 @@ impl Player {
     }
 
     /// Sets the beginning of the slide to the moment after `event` events.
-    pub fn begin_at(&mut self, event: u32) {
+    fn begin_at(&mut self, event: u32) {
         self.slide.beginning = event;
     }
 

@@ -7,7 +7,7 @@ use consensus_simulation::scenario::Condition;
 
 /// The conditions, and which of them have held.
 #[derive(Clone, Default)]
-pub struct Watch {
+pub(super) struct Watch {
     conditions: Vec<Condition>,
     /// The incremental evaluation of each condition. Empty until the first poll, and after `invalidate`.
     evaluations: Vec<Evaluation>,
@@ -18,27 +18,27 @@ pub struct Watch {
 
 impl Watch {
     /// Waits for `conditions`.
-    pub fn new(conditions: Vec<Condition>) -> Watch {
+    pub(super) fn new(conditions: Vec<Condition>) -> Watch {
         Watch { held: vec![false; conditions.len()], conditions, ..Watch::default() }
     }
 
     /// Returns whether there is no condition.
-    pub fn is_empty(&self) -> bool {
+    pub(super) fn is_empty(&self) -> bool {
         self.conditions.is_empty()
     }
 
     /// Returns whether a condition has not held yet.
-    pub fn is_waiting(&self) -> bool {
+    pub(crate) fn is_waiting(&self) -> bool {
         self.held.contains(&false)
     }
 
     /// Returns, for each condition, whether it has held.
-    pub fn held(&self) -> &[bool] {
+    pub(crate) fn held(&self) -> &[bool] {
         &self.held
     }
 
     /// Evaluates the conditions in the session's current state. Returns whether this call met the last unmet one.
-    pub fn poll(&mut self, session: &Session) -> bool {
+    pub(crate) fn poll(&mut self, session: &Session) -> bool {
         if !self.is_waiting() {
             return false;
         }
@@ -56,17 +56,17 @@ impl Watch {
     }
 
     /// Returns each subcondition that must hold for a duration, with the intervals in which it has held so far.
-    pub fn intervals(&self) -> impl Iterator<Item = (&Condition, Intervals)> {
+    pub(crate) fn intervals(&self) -> impl Iterator<Item = (&Condition, Intervals)> {
         self.evaluations.iter().flat_map(Evaluation::intervals)
     }
 
     /// Returns the longest duration that a condition asks for, µs.
-    pub fn duration_us(&self) -> u64 {
+    pub(crate) fn duration_us(&self) -> u64 {
         self.conditions.iter().filter_map(Condition::duration_us).max().unwrap_or(0)
     }
 
     /// Returns whether an unmet condition would hold if the clock ran on from the last event to the end of the run.
-    pub fn holds_at_end(&self, session: &Session) -> bool {
+    pub(crate) fn holds_at_end(&self, session: &Session) -> bool {
         let unmet = self.conditions.iter().zip(&self.held).filter(|(_, held)| !**held);
         unmet.filter(|(condition, _)| condition.depends_on_history()).any(|(condition, _)| {
             let mut end = session.world().clone();
@@ -75,12 +75,12 @@ impl Watch {
     }
 
     /// Discards the incremental evaluations, so that the next poll rebuilds them. Conditions that have held stay met.
-    pub fn invalidate(&mut self) {
+    pub(crate) fn invalidate(&mut self) {
         self.evaluations.clear();
     }
 
     /// Marks all conditions as unmet.
-    pub fn reset(&mut self) {
+    pub(crate) fn reset(&mut self) {
         self.held.fill(false);
     }
 }

@@ -96,7 +96,7 @@ pub struct StoryCache {
 
 impl MarkKind {
     /// Returns whether the event affects the whole cluster rather than one node.
-    pub fn concerns_all(self) -> bool {
+    fn concerns_all(self) -> bool {
         matches!(self, MarkKind::Cut | MarkKind::Healed | MarkKind::Violated)
     }
 }

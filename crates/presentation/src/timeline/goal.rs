@@ -41,7 +41,7 @@ impl Goal {
     ///
     /// Call it after every event. It runs the expensive check, [`Goal::holds`], only at intervals, so it can report a
     /// stall or a liveness violation some events late.
-    pub fn reached(self, session: &Session, frontier: u64) -> bool {
+    pub(crate) fn reached(self, session: &Session, frontier: u64) -> bool {
         let world = session.world();
         match self {
             Goal::Delivered(more) => world.max_delivered_index() >= frontier + more,
@@ -55,7 +55,7 @@ impl Goal {
     }
 
     /// Returns whether the current state meets the goal. Goals that describe an event rather than a state never do.
-    pub fn holds(self, session: &Session) -> bool {
+    pub(crate) fn holds(self, session: &Session) -> bool {
         match self {
             Goal::Violated => {
                 session.properties().iter().any(|property| matches!(property.status, Status::Violated { .. }))

@@ -26,7 +26,6 @@ const MAX_OUTAGES: usize = 60;
 const MAX_SEARCHED_OPERATIONS: usize = 64;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outage {
     /// The loss of the leader or the request of a client, but no earlier than the last commit.
     pub from: u64,

@@ -19,9 +19,7 @@ pub const PROPERTIES: &str = "Guarantees";
 pub const EVENTS: &str = "Events";
 pub const CHECK: &str = "Check";
 pub const MORE: &str = "More";
-pub const UNDO: &str = "Undo";
-pub const OVER: &str = "The run has ended.";
-pub const TAKEN_BACK: &str = "undone";
+pub(crate) const TAKEN_BACK: &str = "undone";
 pub const TREE: &str = "Branches";
 pub const TREE_NOTE: &str = "A change in the past starts a new branch. The old branch stays.";
 

@@ -15,7 +15,6 @@ pub const NO_FAILURE: &str = "No failure";
 
 /// The definition of a program in a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Source {
     /// The source text.
     pub code: String,

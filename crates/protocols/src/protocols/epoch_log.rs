@@ -12,27 +12,27 @@ pub(super) struct EpochLog {
 }
 
 impl EpochLog {
-    pub fn len(&self) -> u64 {
+    pub(super) fn len(&self) -> u64 {
         self.entries.len() as u64
     }
 
     /// Returns whether `command` is delivered.
-    pub fn has(&self, command: &Command) -> bool {
+    pub(super) fn has(&self, command: &Command) -> bool {
         self.clients.has(command)
     }
 
-    pub fn entry(&self, index: u64) -> Option<LogEntry> {
+    pub(super) fn entry(&self, index: u64) -> Option<LogEntry> {
         let offset = usize::try_from(index.checked_sub(1)?).ok()?;
         self.entries.get(offset).copied()
     }
 
     /// Returns the entries after `index`.
-    pub fn after(&self, index: u64) -> impl Iterator<Item = LogEntry> {
+    pub(super) fn after(&self, index: u64) -> impl Iterator<Item = LogEntry> {
         self.entries.from(index.min(self.len()) as usize).copied()
     }
 
     /// Appends and delivers a command, unless it is delivered already.
-    pub fn deliver<P: Protocol>(&mut self, entry: LogEntry, ctx: &mut Context<P>) {
+    pub(super) fn deliver<P: Protocol>(&mut self, entry: LogEntry, ctx: &mut Context<P>) {
         if self.clients.insert(&entry.command) {
             self.entries.push(entry);
             ctx.deliver(self.len(), entry.command);
@@ -40,12 +40,12 @@ impl EpochLog {
     }
 
     /// Returns the node's summary. There is no leader, and the whole log is committed.
-    pub fn summary(&self, role: &'static str, epoch: u64) -> NodeSummary {
+    pub(super) fn summary(&self, role: &'static str, epoch: u64) -> NodeSummary {
         NodeSummary { role, leads: false, epoch, first: 1, last: self.len(), committed: self.len(), leader: None }
     }
 
     /// Returns the log as the inspector shows it.
-    pub fn text(&self) -> String {
+    pub(super) fn text(&self) -> String {
         match self.len() {
             0 => "[]".to_owned(),
             1 => "1 command".to_owned(),

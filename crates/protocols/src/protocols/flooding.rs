@@ -77,7 +77,7 @@ pub(super) struct Rounds {
 
 impl Rounds {
     /// Starts the wait before the first round, unless the node has run before.
-    pub fn start<P>(me: NodeId, n: u8, round_us: u64, disk: &Disk, ctx: &mut Context<P>) -> Rounds
+    pub(super) fn start<P>(me: NodeId, n: u8, round_us: u64, disk: &Disk, ctx: &mut Context<P>) -> Rounds
     where
         P: Protocol<Timer = Round, Stable = Disk>,
     {
@@ -90,7 +90,7 @@ impl Rounds {
     }
 
     /// Begins the next round. The timer is set before any write, so the round ends on time however long the disk takes.
-    pub fn begin<P: Protocol<Timer = Round>>(&mut self, round_us: u64, ctx: &mut Context<P>) {
+    pub(crate) fn begin<P: Protocol<Timer = Round>>(&mut self, round_us: u64, ctx: &mut Context<P>) {
         self.round += 1;
         self.begun += 1;
         self.heard = NodeSet::default();
@@ -98,19 +98,19 @@ impl Rounds {
     }
 
     /// Makes the next round the first one of the next instance.
-    pub fn end_instance(&mut self) {
+    pub(crate) fn end_instance(&mut self) {
         self.instance += 1;
         self.round = 0;
     }
 
     /// Returns whether this round of this instance is over.
-    pub fn is_over(&self, instance: u32, round: u32) -> bool {
+    pub(crate) fn is_over(&self, instance: u32, round: u32) -> bool {
         (instance, round) < (self.instance, self.round)
     }
 
     /// Sends `message` to all others. A write comes between the first message and the rest, so that a node can crash, as in
     /// the textbook, after it has reached only some nodes.
-    pub fn flood<P: Protocol<Stable = Disk>>(&self, message: &P::Message, ctx: &mut Context<P>) {
+    pub(crate) fn flood<P: Protocol<Stable = Disk>>(&self, message: &P::Message, ctx: &mut Context<P>) {
         for i in 1..self.n {
             ctx.send(NodeId((self.me.0 + i) % self.n), message.clone());
             if i == 1 {

@@ -38,11 +38,11 @@ pub const WINDOW: u32 = 64;
 const MAX_BACK_OFF_ROUNDS: u64 = 1 << 10;
 
 /// Whether unacknowledged messages are retransmitted.
-pub const RETRANSMIT: Setting = Setting::flag(known_settings::RETRANSMIT, true)
+pub(crate) const RETRANSMIT: Setting = Setting::flag(known_settings::RETRANSMIT, true)
     .about("Repeat every message until it is acknowledged. Without this, links must be reliable, as in the textbook.");
 
 /// The initial retransmission timeout.
-pub const RETRANSMIT_MS: Setting = Setting::timeout("retransmit_ms", (150, 250), 10..=2000).about(
+pub(crate) const RETRANSMIT_MS: Setting = Setting::timeout("retransmit_ms", (150, 250), 10..=2000).about(
     "Time without an acknowledgement after which a node repeats a message. It doubles, up to 2 s, while the receiver \
      does not answer.",
 );
@@ -123,7 +123,7 @@ impl<M: Clone> Links<M> {
     }
 
     /// Returns the last number up to which all receivers have acknowledged all messages.
-    pub fn settled(&self) -> u64 {
+    pub(crate) fn settled(&self) -> u64 {
         self.first - 1
     }
 
@@ -181,7 +181,7 @@ impl<M: Clone> Links<M> {
     }
 
     /// Resets the back-off for `from`, after a message from that node has arrived.
-    pub fn heard<P: Protocol<Message = M, Timer = Retransmit>>(
+    pub(crate) fn heard<P: Protocol<Message = M, Timer = Retransmit>>(
         &mut self,
         config: &LinkConfig,
         from: NodeId,
@@ -199,7 +199,7 @@ impl<M: Clone> Links<M> {
     }
 
     /// Handles the acknowledgement of message `number` by `from`. Ignores unknown numbers.
-    pub fn acknowledged<P: Protocol<Message = M, Timer = Retransmit>>(
+    pub(crate) fn acknowledged<P: Protocol<Message = M, Timer = Retransmit>>(
         &mut self,
         config: &LinkConfig,
         from: NodeId,
@@ -293,7 +293,7 @@ impl<M: Clone> Links<M> {
     }
 
     /// Arms the timer for the next retransmission, if any message is unacknowledged.
-    pub fn resume<P: Protocol<Message = M, Timer = Retransmit>>(
+    pub(crate) fn resume<P: Protocol<Message = M, Timer = Retransmit>>(
         &mut self,
         config: &LinkConfig,
         ctx: &mut Context<'_, P>,
@@ -306,14 +306,14 @@ impl<M: Clone> Links<M> {
     /// Restores a sent message after a restart. Messages must be restored in their original order, so that each gets
     /// its original sequence number. The message is pending for `to` if its number is above `settled`. Call
     /// [`Links::resume`] afterwards to arm the timer.
-    pub fn restore(&mut self, config: &LinkConfig, settled: u64, to: NodeSet, make: impl FnOnce(u64) -> M) {
+    pub(crate) fn restore(&mut self, config: &LinkConfig, settled: u64, to: NodeSet, make: impl FnOnce(u64) -> M) {
         let number = self.next();
         let awaiting_ack = if config.retransmit && number > settled { to } else { NodeSet::default() };
         self.enqueue(awaiting_ack, make(number));
     }
 
     /// Returns the number of messages that each node has yet to acknowledge, as text.
-    pub fn unacked(&self) -> String {
+    pub(crate) fn unacked(&self) -> String {
         let awaiting_ack = NodeId::all(self.peers.len()).zip(&self.peers).filter(|(_, peer)| peer.unacked > 0);
         let list = joined(awaiting_ack.map(|(node, peer)| format!("{node}: {}", peer.unacked)));
         if list.is_empty() { "–".to_string() } else { list }

@@ -5,7 +5,7 @@ use crate::scenario::Verb;
 use crate::simulation::World;
 
 /// Reports the members that are down or paused and the first blocked link, or returns `None` if there are none.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let members = world.members();
     let blocked_link = members.iter().find_map(|to| {
         let from = members.iter().find(|from| world.network().blocked(*from, to))?;

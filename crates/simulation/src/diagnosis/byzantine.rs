@@ -5,7 +5,7 @@ use crate::simulation::World;
 
 /// Attributes a client's long wait to the Byzantine nodes. The caller must have checked that the protocol does not
 /// guarantee progress with these nodes.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     if world.clients().outstanding() == 0 || world.network().manual() {
         return None;
     }
@@ -17,7 +17,7 @@ pub fn find(world: &World) -> Option<Diagnosis> {
 }
 
 /// Explains in one sentence why progress is not guaranteed with the current Byzantine nodes.
-pub fn reason(world: &World) -> String {
+pub(crate) fn reason(world: &World) -> String {
     let byzantine = world.byzantine_nodes();
     let node_count = world.scenario().nodes;
     let verb = is_or_are(byzantine);

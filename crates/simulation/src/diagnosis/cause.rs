@@ -5,7 +5,6 @@
 
 /// Why a run makes no progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Cause {
     /// No running node reaches a quorum.
     NoQuorum,

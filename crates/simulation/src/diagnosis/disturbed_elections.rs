@@ -11,7 +11,7 @@ const MIN_FAILED_EPOCHS: u64 = 6;
 
 /// Finds nodes that disrupt elections while a client waits. The disruption can end by chance, so the run is not marked
 /// as stuck.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let failed_epochs = world.epochs_without_delivery();
     if failed_epochs < MIN_FAILED_EPOCHS || world.clients().outstanding() == 0 {
         return None;

@@ -15,7 +15,7 @@ const MAX_COUNTED_BALLOTS: usize = 10_000;
 
 /// Finds proposers that keep preempting each other before any node has decided. A duel can end by chance, so the run is
 /// not marked as stuck.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let mut nodes = NodeId::all(usize::from(world.scenario().nodes));
     if nodes.any(|node| has_decided(world, node)) {
         return None;
@@ -72,7 +72,7 @@ fn recent_preparers(world: &World) -> impl Iterator<Item = NodeId> {
 }
 
 /// Diagnoses a run in which all running nodes have promised the same ballot, and none leads it or starts a higher one.
-pub fn outranked(world: &World) -> Option<Diagnosis> {
+pub(crate) fn outranked(world: &World) -> Option<Diagnosis> {
     let protocol = world.scenario().protocol;
     if protocol.problem != Problem::Consensus || protocol.liveness_condition != LivenessCondition::Majority {
         return None;

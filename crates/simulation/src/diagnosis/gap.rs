@@ -6,7 +6,7 @@ use crate::simulation::World;
 use consensus_protocols::protocol::{NodeSet, Wait};
 
 /// Finds a gap in the log of the leader with the highest epoch (term, ballot or view). No other node can fill it.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let (epoch, leader) = newest_leader(world)?;
     let position = world.cluster().waits(leader).iter().find_map(|wait| match wait {
         Wait::Slot { position } => Some(*position),

@@ -22,13 +22,13 @@ const DELAYS_PER_THRESHOLD: u64 = 10;
 const MAX_TIMER_EXPIRIES: u64 = 20;
 
 /// Returns the duration from which a wait counts as long.
-pub fn threshold_us(world: &World) -> u64 {
+pub(crate) fn threshold_us(world: &World) -> u64 {
     patience_us(world).min(MAX_PATIENCE_US) + synchronous_latency_us(world)
 }
 
 /// Returns how long a command can wait by design in a synchronous protocol, or 0 for other protocols. An epoch always
 /// takes f + 1 rounds, and a command that misses the start of one epoch is delivered at the end of the next.
-pub fn synchronous_latency_us(world: &World) -> u64 {
+pub(crate) fn synchronous_latency_us(world: &World) -> u64 {
     if world.scenario().protocol.timing != TimingModel::Synchronous {
         return 0;
     }
@@ -75,7 +75,7 @@ fn overdue(world: &World, scope: Scope) -> Option<Obligation> {
 
 /// Finds a cause in the scenario's setup: a client that is cut off, slow disks or short timeouts. Such a cause takes
 /// precedence over what individual nodes are waiting for.
-pub fn cause_in_scenario(world: &World) -> Option<Diagnosis> {
+pub(crate) fn cause_in_scenario(world: &World) -> Option<Diagnosis> {
     // Before GST or under an adversary, late messages explain the wait whatever the setup is.
     if world.is_unstable() || world.has_unbounded_adversary() {
         return None;
@@ -94,7 +94,7 @@ pub fn cause_in_scenario(world: &World) -> Option<Diagnosis> {
 }
 
 /// Finds a leader that the longest-waiting client does not reach.
-pub fn unreachable_leader(world: &World) -> Option<Diagnosis> {
+pub(crate) fn unreachable_leader(world: &World) -> Option<Diagnosis> {
     let client = world.clients().longest_waiting()?;
     let node = world.out_of_reach(client).filter(|node| world.leadership(*node).is_some())?;
     let protocol = world.scenario().protocol;
@@ -118,7 +118,7 @@ pub fn unreachable_leader(world: &World) -> Option<Diagnosis> {
 }
 
 /// Finds a timing assumption of the protocol that the scenario violates.
-pub fn timing_breach(world: &World) -> Option<Diagnosis> {
+pub(crate) fn timing_breach(world: &World) -> Option<Diagnosis> {
     let breach = world.timing_breaches().into_iter().next()?;
     let cause = match breach.assumption {
         TimingAssumption::LongTimeouts => Cause::ShortTimeouts,
@@ -130,7 +130,7 @@ pub fn timing_breach(world: &World) -> Option<Diagnosis> {
 }
 
 /// Diagnoses a long wait that no other module explains.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     if let Some(obligation) = overdue(world, Scope::Connected) {
         let reason = external_reason(world).unwrap_or_else(|| internal_reason(world, obligation.since));
         return Some(reason.into_diagnosis(&obligation));
@@ -140,7 +140,7 @@ pub fn find(world: &World) -> Option<Diagnosis> {
 }
 
 /// Appends to the diagnosis of an overdue reply why it is late, unless the diagnosis already names a fault.
-pub fn explain(world: &World, MissingAnswer { diagnosis, names_fault }: MissingAnswer) -> Diagnosis {
+pub(crate) fn explain(world: &World, MissingAnswer { diagnosis, names_fault }: MissingAnswer) -> Diagnosis {
     if names_fault || overdue(world, Scope::Connected).is_none() {
         return diagnosis;
     }
@@ -203,7 +203,7 @@ fn external_reason(world: &World) -> Option<Reason> {
 }
 
 /// Returns the running nodes that are slowed down, or that send over a slow link.
-pub fn slowed_nodes(world: &World) -> NodeSet {
+pub(crate) fn slowed_nodes(world: &World) -> NodeSet {
     let network = world.network();
     let has_slow_link = |node: NodeId| network.slow_links().iter().any(|(from, ..)| *from == node);
     world.running().iter().filter(|node| network.slowness(*node, *node) > 0 || has_slow_link(*node)).collect()

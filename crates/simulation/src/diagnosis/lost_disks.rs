@@ -6,7 +6,7 @@ use crate::simulation::World;
 use consensus_protocols::protocol::NodeSet;
 
 /// Reports the learners if the remaining voters cannot form a quorum.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let learners = learners(world);
     if learners.is_empty() {
         return None;

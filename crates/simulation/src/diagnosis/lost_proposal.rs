@@ -5,7 +5,7 @@ use crate::simulation::World;
 use consensus_protocols::protocol::NodeId;
 
 /// Reports the crashed nodes if a client is still waiting for a decision and the other nodes are idle.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let is_busy = |node| world.paused(node) || world.writing(node) || world.timers(node).next().is_some();
     let is_idle = world.ended().is_some() && world.in_flight().next().is_none() && !world.up().iter().any(is_busy);
     let mut nodes = NodeId::all(usize::from(world.scenario().nodes));

@@ -12,7 +12,7 @@ use consensus_protocols::protocol::NodeSet;
 const MIN_IDLE_US: u64 = 1_000_000;
 
 /// Finds the next manual step, if only manual steps can continue the run.
-pub fn next(world: &World) -> Option<Diagnosis> {
+pub(super) fn next(world: &World) -> Option<Diagnosis> {
     if !world.network().manual() || world.ended().is_some() || !world.only_manual_steps_left() {
         return None;
     }
@@ -62,7 +62,7 @@ fn is_settled(world: &World) -> bool {
 }
 
 /// Finds a message that was held in a run without a manual scheduler and has stopped progress.
-pub fn held(world: &World) -> Option<Diagnosis> {
+pub(crate) fn held(world: &World) -> Option<Diagnosis> {
     if world.network().manual() || idle_us(world) < MIN_IDLE_US {
         return None;
     }

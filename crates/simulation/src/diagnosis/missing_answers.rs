@@ -8,7 +8,7 @@ use crate::simulation::World;
 use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, VOTES, Wait, joined};
 
 /// The diagnosis of a node that is waiting for a reply.
-pub struct MissingAnswer {
+pub(super) struct MissingAnswer {
     pub diagnosis: Diagnosis,
     /// Whether the diagnosis already names a fault that explains why the reply is missing.
     pub names_fault: bool,
@@ -21,7 +21,7 @@ struct Candidate {
 }
 
 /// Finds a split vote: the highest contested epoch has several candidates, and none can still reach a quorum.
-pub fn split_votes(world: &World) -> Option<Diagnosis> {
+pub(crate) fn split_votes(world: &World) -> Option<Diagnosis> {
     let member_count = world.members().len();
     let quorum = world.quorum();
     let candidate = |(node, wait)| match wait {
@@ -52,7 +52,7 @@ pub fn split_votes(world: &World) -> Option<Diagnosis> {
 }
 
 /// Finds the first node that is waiting for replies, and reports the nodes whose replies are missing.
-pub fn find(world: &World) -> Option<MissingAnswer> {
+pub(super) fn find(world: &World) -> Option<MissingAnswer> {
     let protocol = world.scenario().protocol;
     let needs_quorum = protocol.liveness_condition != LivenessCondition::SenderAndReceiver;
     for (node, wait) in waits(world, participants(world)) {
@@ -90,7 +90,7 @@ fn participants(world: &World) -> NodeSet {
 
 /// Describes the faults that keep the `missing` nodes from replying to `node`. The result is empty, or a suffix for a
 /// sentence, such as "; n1 is down, n2 cannot be reached".
-pub fn describe_faults(world: &World, node: NodeId, missing: NodeSet) -> String {
+pub(crate) fn describe_faults(world: &World, node: NodeId, missing: NodeSet) -> String {
     let network = world.network();
     // A slow node delays even its messages to itself.
     let is_slow = |node: NodeId| network.slowness(node, node) > 0;

@@ -7,7 +7,7 @@ use crate::simulation::World;
 use consensus_protocols::protocol::NodeSet;
 
 /// Finds an entry that cannot be committed until the newest leader appends an entry of its own epoch.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let (epoch, leader) = newest_leader(world)?;
     let index = world.cluster().summary(leader)?.committed + 1;
     let quorum = world.cluster().holders(leader, index).filter(|quorum| !quorum.suffices)?;

@@ -10,7 +10,7 @@ use crate::sorting::CompactSort;
 use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet, Problem, Wait};
 
 /// Diagnoses a run in which too few members are running and connected to form a quorum.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let members = world.members();
     let quorum = world.quorum();
     let recovering: NodeSet =
@@ -150,7 +150,7 @@ fn may_recover(world: &World, node: NodeId) -> bool {
 
 /// Returns the fewest actions that restore a quorum: resuming or restarting nodes, and healing the network if that
 /// takes no more actions. The result is empty if too many nodes have lost their state.
-pub fn restore_quorum(world: &World, running: NodeSet, quorum: usize) -> Vec<Verb> {
+pub(crate) fn restore_quorum(world: &World, running: NodeSet, quorum: usize) -> Vec<Verb> {
     let voters = potential_voters(world, quorum);
     let revive_quorum = |nodes: NodeSet| -> Vec<Verb> {
         cheapest_first(world, running, nodes).take(quorum).filter_map(|node| revive(world, node)).collect()
@@ -196,6 +196,6 @@ fn potential_voters(world: &World, quorum: usize) -> NodeSet {
 }
 
 /// Returns the nodes that are non-voting learners because they have lost their disks.
-pub fn learners(world: &World) -> NodeSet {
+pub(crate) fn learners(world: &World) -> NodeSet {
     world.wiped().iter().filter(|node| world.cluster().role(*node) == Some(NodeRole::Learner)).collect()
 }

@@ -7,7 +7,7 @@ use consensus_protocols::protocol::{NodeSet, Problem};
 
 /// Appends an explanation of the final client retries to `diagnosis`, or reports them as the cause if there is no
 /// other. Returns `diagnosis` unchanged if the run did not end with retries.
-pub fn explain(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
+pub(crate) fn explain(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
     let Some(retries) = world.final_retries() else { return diagnosis };
     let is_log = world.scenario().protocol.problem == Problem::Replication;
     let side_effect = if is_log { ", and each retry can add an entry to a log" } else { "" };

@@ -11,7 +11,7 @@ const MIN_REPORTED_ROUND: u64 = 6;
 
 /// Finds a node whose round is missing messages that will not arrive by themselves. Only leaderless protocols are
 /// round-based.
-pub fn incomplete(world: &World) -> Option<Diagnosis> {
+pub(crate) fn incomplete(world: &World) -> Option<Diagnosis> {
     if world.scenario().protocol.model().leadership != LeaderModel::None {
         return None;
     }
@@ -112,7 +112,7 @@ fn messages_on_link(world: &World, sender: NodeId, receiver: NodeId) -> impl Ite
 }
 
 /// Diagnoses binary consensus whose votes have been split for many rounds. The next round may still decide.
-pub fn split_votes(world: &World) -> Option<Diagnosis> {
+pub(crate) fn split_votes(world: &World) -> Option<Diagnosis> {
     let running = world.running();
     let round = running.iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch).max()?;
     let decided = |node| has_decided(world, node);

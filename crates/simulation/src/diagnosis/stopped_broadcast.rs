@@ -8,7 +8,7 @@ const IDLE_CLAUSE: &str = "nothing is in flight, and no timer is armed";
 
 /// Finds nodes that are waiting for a missing message or, if the protocol guarantees Agreement, have delivered fewer
 /// messages than another node. Returns `None` while any message, timer or disk write is pending.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let running = world.running();
     let is_busy = |node| world.writing(node) || world.timers(node).next().is_some();
     if world.in_flight().next().is_some() || world.up().iter().any(is_busy) {

@@ -10,7 +10,7 @@ use consensus_protocols::protocol::{NodeId, NodeSet, Wait};
 const MIN_IDLE_US: u64 = 1_000_000;
 
 /// Finds a leader whose synchronisation has no quorum, or a follower that waits for a commit that is not sent again.
-pub fn find(world: &World) -> Option<Diagnosis> {
+pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let is_too_early = !world.network().manual() && world.now() < world.progress_at() + MIN_IDLE_US;
     if !world.scenario().protocol.fifo_channels || is_too_early {
         return None;

@@ -15,7 +15,7 @@ const MAX_SCANNED_EVENTS: usize = 2000;
 pub(super) const MIN_ATTEMPTS: u64 = 6;
 
 /// Finds a timeout that is shorter than a round trip, if it prevents progress.
-pub fn too_short(world: &World) -> Option<Diagnosis> {
+pub(crate) fn too_short(world: &World) -> Option<Diagnosis> {
     let protocol = world.scenario().protocol;
     // Under a manual scheduler no timer fires on its own, and delays say nothing about the network.
     let is_manual = world.network().manual();

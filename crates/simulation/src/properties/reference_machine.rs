@@ -7,7 +7,7 @@ use consensus_protocols::protocol::Value;
 
 /// The state of one register, or of the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Register {
+pub(super) struct Register {
     /// The value; `None` before the first write.
     pub value: Option<Value>,
     /// The number of appends.
@@ -16,7 +16,7 @@ pub struct Register {
 
 impl Register {
     /// Returns the register after `action`, and the reply.
-    pub fn after(self, action: Action) -> (Register, Reply) {
+    pub(super) fn after(self, action: Action) -> (Register, Reply) {
         match action {
             Action::Read => (self, Reply::Read(self.value)),
             Action::Write(value) => (Register { value: Some(value), ..self }, Reply::Done),
@@ -28,13 +28,13 @@ impl Register {
 }
 
 /// Returns whether the reply to a client agrees with the expected one.
-pub fn agrees(reply: Reply, expected: Reply) -> bool {
+pub(crate) fn agrees(reply: Reply, expected: Reply) -> bool {
     reply == Reply::Done || reply == expected
 }
 
 /// All registers with their past values. The log shares the key `None` with the keyless register.
 #[derive(Clone, Debug, Default)]
-pub struct ReferenceMachine {
+pub(crate) struct ReferenceMachine {
     registers: PersistentMap<Option<Value>, Register>,
     /// Every change of a register's value, indexed by `(key, log position)`.
     versions: PersistentMap<(Option<Value>, u64), Option<Value>>,
@@ -42,7 +42,7 @@ pub struct ReferenceMachine {
 
 impl ReferenceMachine {
     /// Applies `operation`, the log entry at `position`, and returns its reply.
-    pub fn apply(&mut self, position: u64, operation: Operation) -> Reply {
+    pub(super) fn apply(&mut self, position: u64, operation: Operation) -> Reply {
         let (register, _) = self.registers.entry(operation.key, Register::default());
         let (next, reply) = register.after(operation.action);
         if next.value != register.value {
@@ -53,7 +53,7 @@ impl ReferenceMachine {
     }
 
     /// Returns the first position, `from` or a later one, after which the register `key` held `value`.
-    pub fn first_position_holding(&self, key: Option<Value>, value: Option<Value>, from: u64) -> Option<u64> {
+    pub(crate) fn first_position_holding(&self, key: Option<Value>, value: Option<Value>, from: u64) -> Option<u64> {
         let next = (key, from + 1);
         let value_at_start = match self.versions.before(&next) {
             Some(((version_key, _), version)) if *version_key == key => *version,

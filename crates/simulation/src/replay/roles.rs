@@ -43,7 +43,7 @@ pub(super) struct Resizing {
 }
 
 impl Resizing {
-    pub fn new(source: &Scenario, new_size: u8) -> Resizing {
+    pub(super) fn new(source: &Scenario, new_size: u8) -> Resizing {
         let hit = source.script.iter().map(|step| hit_nodes(&step.verb, source.nodes));
         let hit = hit.fold(NodeSet::default(), NodeSet::union);
         let missing = (new_size..source.nodes).map(NodeId).filter(|node| hit.contains(*node));
@@ -57,7 +57,7 @@ impl Resizing {
 
     /// Returns the step for the new cluster. A partition cuts off as many nodes as before, and is `None` unless the
     /// others remain the largest side.
-    pub fn verb(&self, verb: &Verb) -> Option<Verb> {
+    pub(super) fn verb(&self, verb: &Verb) -> Option<Verb> {
         let verb = match verb {
             Verb::Partition { groups } if self.old_size != self.new_size => {
                 let mut groups = sides(groups, self.old_size);
@@ -70,7 +70,7 @@ impl Resizing {
         Some(with_nodes(&verb, |node| self.node(node)))
     }
 
-    pub fn roles(&self, roles: &FaultRoles) -> FaultRoles {
+    pub(crate) fn roles(&self, roles: &FaultRoles) -> FaultRoles {
         let steps = roles.steps.iter().filter_map(|role| self.role(role)).collect();
         let byzantine = if self.old_size == self.new_size { roles.byzantine } else { None };
         FaultRoles { steps, byzantine }

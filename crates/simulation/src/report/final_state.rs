@@ -43,7 +43,7 @@ pub struct MessageReport {
 }
 
 /// Returns the numbers of the events in which the script or the user injected or repaired a fault.
-pub fn fault_events(world: &World) -> Vec<usize> {
+pub(super) fn fault_events(world: &World) -> Vec<usize> {
     let events = &world.trace().events;
     let is_fault = |event: &usize| match events[*event].kind {
         EventKind::Start => events[*event].is_restart(),
@@ -54,7 +54,7 @@ pub fn fault_events(world: &World) -> Vec<usize> {
 }
 
 /// Describes the fault in the event `number`.
-pub fn fault(world: &World, number: u32) -> FaultReport {
+pub(super) fn fault(world: &World, number: u32) -> FaultReport {
     let trace = world.trace();
     let event = &trace.events[number as usize];
     let mut what = describe(world, event);
@@ -68,7 +68,7 @@ pub fn fault(world: &World, number: u32) -> FaultReport {
 }
 
 /// Returns the armed timers of `node`.
-pub fn timers(world: &World, node: NodeId) -> Vec<TimerReport> {
+pub(super) fn timers(world: &World, node: NodeId) -> Vec<TimerReport> {
     let names = world.scenario().protocol.timers();
     let is_manual = world.network().manual();
     world

@@ -14,7 +14,7 @@ pub(super) struct CommitLatency {
 
 impl CommitLatency {
     /// Returns `None` if no command was answered, and for a broadcast, which commits nothing.
-    pub fn of(world: &World) -> Option<CommitLatency> {
+    pub(super) fn of(world: &World) -> Option<CommitLatency> {
         if world.scenario().protocol.problem == Problem::Broadcast {
             return None;
         }

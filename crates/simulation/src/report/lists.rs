@@ -7,20 +7,20 @@ use consensus_protocols::protocol::NodeId;
 use serde_json::Value;
 
 /// Returns the user's most recent actions, in the format of a recording.
-pub fn interventions(world: &World, max_len: usize) -> Value {
+pub(super) fn interventions(world: &World, max_len: usize) -> Value {
     let all = world.interventions();
     interventions_to_json(&all[all.len().saturating_sub(max_len)..], &Names::of(world.scenario().protocol))
 }
 
 /// Returns the most recent faults.
-pub fn faults(world: &World, max_len: usize) -> impl Iterator<Item = FaultReport> {
+pub(super) fn faults(world: &World, max_len: usize) -> impl Iterator<Item = FaultReport> {
     let events = final_state::fault_events(world);
     let skipped = events.len().saturating_sub(max_len);
     events.into_iter().skip(skipped).map(|event| final_state::fault(world, event as u32))
 }
 
 /// Returns the most recent intervals in which a node was leader.
-pub fn leaders(world: &World, max_len: usize) -> impl Iterator<Item = LeaderReport> {
+pub(super) fn leaders(world: &World, max_len: usize) -> impl Iterator<Item = LeaderReport> {
     let all = world.leaderships();
     (all.len().saturating_sub(max_len)..all.len()).map(|index| &all[index]).map(|leadership| LeaderReport {
         node: leadership.node.0,
@@ -31,7 +31,7 @@ pub fn leaders(world: &World, max_len: usize) -> impl Iterator<Item = LeaderRepo
 }
 
 /// Returns the oldest messages in flight between nodes.
-pub fn in_flight(world: &World, max_len: usize) -> impl Iterator<Item = MessageReport> {
+pub(super) fn in_flight(world: &World, max_len: usize) -> impl Iterator<Item = MessageReport> {
     let kinds = world.scenario().protocol.message_kinds();
     world.oldest_first(|message| message.from != message.to).take(max_len).map(|(_, message)| MessageReport {
         id: message.id,
@@ -44,14 +44,14 @@ pub fn in_flight(world: &World, max_len: usize) -> impl Iterator<Item = MessageR
 }
 
 /// Returns the last values that the state machine of `node` has applied.
-pub fn delivered(world: &World, node: NodeId, max_len: usize) -> impl Iterator<Item = String> {
+pub(super) fn delivered(world: &World, node: NodeId, max_len: usize) -> impl Iterator<Item = String> {
     let application = world.application(node);
     let skipped = application.values().count().saturating_sub(max_len);
     application.values().skip(skipped).map(|value| world.values().show(value))
 }
 
 /// Returns the last entries in the log of `node`. A crashed node shows none.
-pub fn log(world: &World, node: NodeId, max_len: usize) -> impl Iterator<Item = EntryReport> {
+pub(super) fn log(world: &World, node: NodeId, max_len: usize) -> impl Iterator<Item = EntryReport> {
     world.cluster().summary(node).into_iter().flat_map(move |summary| {
         let first = summary.first.max((summary.last + 1).saturating_sub(max_len as u64));
         (first..=summary.last).filter_map(move |position| {

@@ -19,7 +19,7 @@ pub const VALUE_BYTES: usize = 256;
 /// The maximum length of a scenario's title.
 pub const TITLE_CHARS: usize = 200;
 /// The maximum number of parts in a condition, counted over all levels of nesting.
-pub const CONDITIONS: usize = 100;
+pub(crate) const CONDITIONS: usize = 100;
 /// The maximum length of a scenario's `watch` text, which says what to look out for: about three sentences.
 pub const WATCH_CHARS: usize = 600;
 /// The upper limit for the delay bound Δ, the minimum message delay and any added delay: ten minutes.

@@ -7,7 +7,7 @@ use std::fmt;
 
 /// How a clause is negated.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Negation {
+pub(super) enum Negation {
     /// The clause is affirmative, or its negation does not affect a time phrase.
     None,
     /// The clause starts with a negative subject: "no node leads".
@@ -20,34 +20,34 @@ pub enum Negation {
 
 impl Negation {
     /// Returns this negation, or none if the clause is affirmative.
-    pub fn unless(self, is_affirmative: bool) -> Negation {
+    pub(super) fn unless(self, is_affirmative: bool) -> Negation {
         if is_affirmative { Negation::None } else { self }
     }
 }
 
 /// A statement without a full stop.
-pub struct Clause {
+pub(super) struct Clause {
     pub text: String,
     pub negation: Negation,
 }
 
 impl Clause {
-    pub fn new(text: String, negation: Negation) -> Clause {
+    pub(super) fn new(text: String, negation: Negation) -> Clause {
         Clause { text, negation }
     }
 
     /// Creates a clause without a negation.
-    pub fn plain(text: String) -> Clause {
+    pub(crate) fn plain(text: String) -> Clause {
         Clause::new(text, Negation::None)
     }
 
     /// Returns whether the clause takes "at any time" in place of "at all times".
-    pub fn is_negative(&self) -> bool {
+    pub(crate) fn is_negative(&self) -> bool {
         matches!(self.negation, Negation::Subject | Negation::Inner)
     }
 
     /// Prepends `phrase`. The result no longer starts with a negative subject or quantifier.
-    pub fn preceded_by(self, phrase: &str) -> Clause {
+    pub(crate) fn preceded_by(self, phrase: &str) -> Clause {
         let negation = match self.negation {
             Negation::None | Negation::Subject => Negation::None,
             Negation::Quantifier | Negation::Inner => Negation::Inner,
@@ -55,7 +55,7 @@ impl Clause {
         Clause::new(format!("{phrase} {self}"), negation)
     }
 
-    pub fn followed_by(self, phrase: &str) -> Clause {
+    pub(crate) fn followed_by(self, phrase: &str) -> Clause {
         Clause::new(format!("{self} {phrase}"), self.negation)
     }
 }

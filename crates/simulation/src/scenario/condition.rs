@@ -45,7 +45,6 @@ pub enum Condition {
     /// The number is within `least..=most`.
     Number { of: Quantity, min: u64, max: u64 },
     /// `condition` evaluates to `held` for an uninterrupted interval of `for_us` between `from_us` and `to_us`.
-    #[non_exhaustive]
     Lasting { condition: Box<Condition>, held: bool, for_us: u64, from_us: u64, to_us: Option<u64> },
 }
 

@@ -11,7 +11,6 @@ use thiserror::Error;
 /// A file format with rules of its own can use its own error type as the cause `C`.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{path}: {cause}")]
-#[non_exhaustive]
 pub struct FieldError<C = FieldProblem> {
     /// The location of the field, such as `script[3].node`.
     pub path: String,
@@ -21,7 +20,6 @@ pub struct FieldError<C = FieldProblem> {
 
 /// Why a field is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum FieldProblem {
     /// The value has the wrong type or is out of range.
     #[error("expected {expected}, found {found}")]

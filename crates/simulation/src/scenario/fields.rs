@@ -47,7 +47,7 @@ impl<'a> Object<'a> {
     }
 
     /// Returns the name of the first field that is not in `known`.
-    pub fn unknown_field(&self, known: &[&str]) -> Option<&'a str> {
+    pub(crate) fn unknown_field(&self, known: &[&str]) -> Option<&'a str> {
         self.fields.keys().map(String::as_str).find(|name| !known.contains(name))
     }
 

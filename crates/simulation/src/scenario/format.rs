@@ -10,7 +10,7 @@ use super::condition::Condition;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 
-pub use super::bounds;
+pub(crate) use super::bounds;
 pub use super::node_name::{FOLLOWER, LEADER};
 
 /// One reproducible run.

@@ -6,7 +6,6 @@ use thiserror::Error;
 
 /// Why a text cannot be parsed as JSON. Lines and columns start at 1.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum JsonError {
     /// The bytes are not text.
     #[error(transparent)]
@@ -28,7 +27,7 @@ pub enum JsonError {
 }
 
 /// Follows the path in the error for a duplicate field, which can pass through `serde` only as text.
-pub const DUPLICATE_SUFFIX: &str = ": given twice";
+pub(crate) const DUPLICATE_SUFFIX: &str = ": given twice";
 
 /// Each entry holds the prefixes that identify a mistake at the error's location, its description, and how to fix it.
 const MISTAKES: &[(&[&str], &str, &str)] = &[
@@ -47,7 +46,7 @@ const MISTAKES: &[(&[&str], &str, &str)] = &[
 ];
 
 /// Identifies the mistake in `text` that caused `error`.
-pub fn explain(text: &str, error: &serde_json::Error) -> JsonError {
+pub(crate) fn explain(text: &str, error: &serde_json::Error) -> JsonError {
     let (line_number, column) = (error.line(), error.column());
     let message = error.to_string();
     if let Some((path, _)) = message.rsplit_once(DUPLICATE_SUFFIX) {

@@ -40,7 +40,6 @@ const MAX_ESCAPE_DEPTH: usize = 3;
 
 /// A link in a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Found {
     /// The byte range in the text, from the start of the URL to the end of the payload.
     pub span: Range<usize>,

@@ -56,7 +56,7 @@ const FIRST_ENCODING_VERBS: &str = "propose crash restart pause resume partition
     slow skew deliver fire settle slow-link";
 
 /// Decodes a recording into the JSON of a current link, or returns `None` if `bytes` are malformed.
-pub fn recording(bytes: &[u8]) -> Option<Value> {
+pub(super) fn recording(bytes: &[u8]) -> Option<Value> {
     // The first encoding starts with a small four-byte version. In the second, the three zeros would mean an empty
     // protocol name, so the two cannot be confused.
     match bytes {

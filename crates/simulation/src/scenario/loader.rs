@@ -10,7 +10,7 @@ use serde_json::Value;
 use std::cell::Cell;
 
 /// The version of the interface between a program and the simulation.
-pub const INTERFACE: u64 = 1;
+pub(crate) const INTERFACE: u64 = 1;
 
 /// The fields that are allowed only in a scenario with a program.
 pub(super) const FIELDS: &[&str] = &["code", "interface", "contract"];

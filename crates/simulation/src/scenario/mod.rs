@@ -17,7 +17,7 @@ mod defaults;
 mod error;
 mod field_error;
 pub mod fields;
-pub mod format;
+pub(crate) mod format;
 mod hidden_variant;
 pub mod json;
 mod json_mistakes;
@@ -46,4 +46,4 @@ pub use format::{
 pub use json_mistakes::JsonError;
 pub use names::Names;
 pub use recording::{Action, ENGINE, Intervention, Recording};
-pub use write::interventions_to_json;
+pub(crate) use write::interventions_to_json;

@@ -15,7 +15,7 @@ pub const FOLLOWER: NodeId = NodeId(31);
 const ROLES: &[(&str, NodeId)] = &[("leader", LEADER), ("follower", FOLLOWER)];
 
 /// Parses a node reference. Returns `None` if it is malformed, or out of range for a cluster of size `nodes`.
-pub fn read(json: &Value, nodes: u8) -> Option<NodeId> {
+pub(super) fn read(json: &Value, nodes: u8) -> Option<NodeId> {
     if let Some((_, role)) = ROLES.iter().find(|(name, _)| is_word(json, name)) {
         return Some(*role);
     }
@@ -29,11 +29,11 @@ pub fn read(json: &Value, nodes: u8) -> Option<NodeId> {
 }
 
 /// Converts a node reference to JSON: the name of its role, or else its number.
-pub fn write(node: &NodeId) -> Value {
+pub(super) fn write(node: &NodeId) -> Value {
     role(*node).map_or(node.0.into(), Value::from)
 }
 
 /// Returns the name of the role if `node` is a placeholder, or `None` if it is a real node id.
-pub fn role(node: NodeId) -> Option<&'static str> {
+pub(super) fn role(node: NodeId) -> Option<&'static str> {
     ROLES.iter().find(|(_, role)| *role == node).map(|(name, _)| *name)
 }

@@ -9,7 +9,7 @@
 use super::error::{RecordingError, ScenarioError};
 use super::fields::Object;
 use super::json::{self, Path};
-pub use super::loader::{INTERFACE, Loader, NO_INTERPRETER, set_loader};
+pub use super::loader::{Loader, NO_INTERPRETER, set_loader};
 use super::loader::{Lookup, has_program, source};
 use super::{Recording, Scenario, bounds, link, parse};
 use consensus_protocols::erased::AnyProtocol;

@@ -16,7 +16,7 @@ use consensus_protocols::protocol::{NodeId, NodeSet};
 use serde_json::Value;
 
 /// The parts of the scenario that a step refers to.
-pub struct Context<'a> {
+pub(super) struct Context<'a> {
     /// Nodes in the cluster.
     pub nodes: u8,
     /// The message kinds and timers of the protocol.
@@ -86,7 +86,7 @@ const ACTIONS: &[Syntax] = &[
 ];
 
 /// Reads a script.
-pub fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Step>, ScenarioError> {
+pub(super) fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Step>, ScenarioError> {
     let items = array(json, path, "an array of steps")?;
     if items.len() > bounds::STEPS {
         let expected = format_args!("at most {} steps", bounds::STEPS);
@@ -106,7 +106,11 @@ pub fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec
 }
 
 /// Reads the interventions of a recording.
-pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Intervention>, ScenarioError> {
+pub(crate) fn interventions(
+    json: &Value,
+    path: &Path<'_>,
+    context: &Context<'_>,
+) -> Result<Vec<Intervention>, ScenarioError> {
     let items = array(json, path, "an array of interventions")?;
     if items.len() > bounds::STEPS {
         let expected = format_args!("at most {} interventions", bounds::STEPS);
@@ -129,7 +133,7 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
 }
 
 /// Reads one intervention without its event.
-pub fn action(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Action, ScenarioError> {
+pub(super) fn action(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Action, ScenarioError> {
     let (object, syntax) = open_step(json, path, &[], &[VERBS, ACTIONS])?;
     Reader { object, path, context }.action(syntax)
 }

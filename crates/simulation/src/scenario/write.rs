@@ -182,7 +182,7 @@ fn network_to_json(network: &Network) -> Value {
 }
 
 /// Returns the `interventions` array of a recording's JSON.
-pub fn interventions_to_json(interventions: &[Intervention], names: &Names) -> Value {
+pub(crate) fn interventions_to_json(interventions: &[Intervention], names: &Names) -> Value {
     let interventions = interventions.iter().map(|intervention| {
         let mut fields = Map::new();
         fields.insert("event".to_owned(), json!(intervention.event));

@@ -93,7 +93,7 @@ impl Application {
     }
 
     /// Returns the reply to `command`, if the command was delivered.
-    pub fn replied(&self, command: Command) -> Option<Reply> {
+    pub(crate) fn replied(&self, command: Command) -> Option<Reply> {
         self.knows(command).then(|| self.cached_reply(command))
     }
 
@@ -189,19 +189,19 @@ pub(super) struct Applications {
 }
 
 impl Applications {
-    pub fn new(machine: StateMachine, nodes: usize) -> Self {
+    pub(super) fn new(machine: StateMachine, nodes: usize) -> Self {
         Applications { by_node: vec![Application::new(machine); nodes], snapshots: PersistentVec::default() }
     }
 
     /// Keeps a copy of the application of `node`, which has delivered up to `position`.
-    pub fn take_snapshot(&mut self, node: NodeId, position: u64) {
+    pub(crate) fn take_snapshot(&mut self, node: NodeId, position: u64) {
         let application = self[node].clone();
         debug_assert_eq!(application.position, position, "{node} takes a snapshot of what it delivered");
         self.snapshots.push((SnapshotRef { taken_by: node, position }, application));
     }
 
     /// Replaces the application of `node` by a snapshot.
-    pub fn install_snapshot(&mut self, node: NodeId, snapshot: SnapshotRef) {
+    pub(crate) fn install_snapshot(&mut self, node: NodeId, snapshot: SnapshotRef) {
         let stored = self.snapshots.iter().rev().find(|(name, _)| *name == snapshot);
         let (_, application) = stored.expect("a snapshot that was taken");
         self.by_node[node.index()] = application.clone();

@@ -32,13 +32,13 @@ pub(super) struct ChosenEntries {
 }
 
 impl ChosenEntries {
-    pub fn get(&self, index: u64) -> Option<LogEntry> {
+    pub(super) fn get(&self, index: u64) -> Option<LogEntry> {
         let offset = usize::try_from(index.checked_sub(1)?).ok()?;
         *self.entries.get(offset)?
     }
 
     /// Returns the highest index at which an entry is chosen, or 0.
-    pub fn last(&self) -> u64 {
+    pub(super) fn last(&self) -> u64 {
         self.entries.len() as u64
     }
 
@@ -47,7 +47,7 @@ impl ChosenEntries {
     ///
     /// A node accepts either a whole prefix of the log, as in Raft, or each slot separately, as in Multi-Paxos. If
     /// three nodes have accepted prefixes of lengths 5, 4 and 2 in one epoch, the first four entries are chosen.
-    pub fn count_acceptances(&mut self, cluster: &dyn Cluster, node: NodeId, delivered: u64) {
+    pub(crate) fn count_acceptances(&mut self, cluster: &dyn Cluster, node: NodeId, delivered: u64) {
         let Some(acceptances) = cluster.acceptances(node) else { return };
         let entry_at = |index| cluster.accepted_entry(node, index);
         match acceptances.scope {
@@ -101,7 +101,7 @@ impl ChosenEntries {
 
     /// Records the first delivery at `index`. The command counts as chosen even if no quorum was seen to accept it,
     /// which happens in deliberately broken variants and in protocols that report no acceptances.
-    pub fn note_delivery(&mut self, cluster: &dyn Cluster, node: NodeId, index: u64, command: Command) {
+    pub(crate) fn note_delivery(&mut self, cluster: &dyn Cluster, node: NodeId, index: u64, command: Command) {
         // A faulty user-written protocol can deliver at any index. Ignore deliveries after a gap, to bound memory use.
         let follows_gap = index > self.last() + 1;
         let is_recorded = self.get(index).is_some_and(|chosen| chosen.command == command);

@@ -3,7 +3,7 @@
 /// Maps true time to local time. The clock reads `local_base` at the true time `true_base`, and drifts by `ppm` parts
 /// per million from there. All times are in µs.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Clock {
+pub(super) struct Clock {
     true_base: u64,
     local_base: u64,
     ppm: i32,
@@ -13,13 +13,13 @@ const MILLION: u64 = 1_000_000;
 
 impl Clock {
     /// Creates a clock that starts at `offset` and gains `ppm` microseconds per second.
-    pub fn new(offset: u64, ppm: i32) -> Self {
+    pub(super) fn new(offset: u64, ppm: i32) -> Self {
         debug_assert!(ppm.unsigned_abs() < 1_000_000);
         Clock { true_base: 0, local_base: offset, ppm }
     }
 
     /// Returns the drift, in microseconds gained per second.
-    pub fn ppm(self) -> i32 {
+    pub(crate) fn ppm(self) -> i32 {
         self.ppm
     }
 
@@ -30,7 +30,7 @@ impl Clock {
 
     /// Returns the local time at `now`, in µs.
     #[inline]
-    pub fn local(self, now: u64) -> u64 {
+    pub(crate) fn local(self, now: u64) -> u64 {
         let elapsed = now - self.true_base;
         if self.ppm == 0 {
             return self.local_base + elapsed;
@@ -40,7 +40,7 @@ impl Clock {
     }
 
     /// Returns the earliest true time, not before `now`, at which the clock reads at least `local`.
-    pub fn true_time_at(self, local: u64, now: u64) -> u64 {
+    pub(crate) fn true_time_at(self, local: u64, now: u64) -> u64 {
         if local <= self.local_base {
             return now;
         }
@@ -55,7 +55,7 @@ impl Clock {
     }
 
     /// Shifts the clock by `offset_us`, but not below zero, and sets its drift to `ppm`.
-    pub fn skew(&mut self, now: u64, offset_us: i64, ppm: i32) {
+    pub(crate) fn skew(&mut self, now: u64, offset_us: i64, ppm: i32) {
         let reading = self.local(now);
         self.local_base = reading.saturating_add_signed(offset_us);
         self.true_base = now;

@@ -11,7 +11,7 @@ use super::network::{Network, StalledConnection};
 use consensus_protocols::protocol::NodeId;
 
 /// The time without acknowledgements after which a connection breaks, in µs.
-pub const TIMEOUT_US: u64 = 1_000_000;
+const TIMEOUT_US: u64 = 1_000_000;
 
 impl Network {
     /// Simulates the transmission and retransmissions of a message sent at `now`. Returns the earliest arrival, or

@@ -16,7 +16,7 @@ pub(super) struct Disks {
 }
 
 impl Disks {
-    pub fn new(scenario: &Scenario) -> Self {
+    pub(super) fn new(scenario: &Scenario) -> Self {
         Disks {
             min_us: scenario.disk.min_us,
             max_us: scenario.disk.max_us,
@@ -26,21 +26,21 @@ impl Disks {
     }
 
     /// Returns whether writes take no time.
-    pub fn are_instant(&self) -> bool {
+    pub(crate) fn are_instant(&self) -> bool {
         self.max_us == 0
     }
 
     /// Draws the duration of a write, in µs.
-    pub fn draw_duration(&mut self) -> u64 {
+    pub(crate) fn draw_duration(&mut self) -> u64 {
         self.random.within(self.min_us, self.max_us)
     }
 
     /// Returns the nodes that have lost a disk.
-    pub fn wiped(&self) -> NodeSet {
+    pub(crate) fn wiped(&self) -> NodeSet {
         self.wiped
     }
 
-    pub fn note_wiped(&mut self, node: NodeId) {
+    pub(crate) fn note_wiped(&mut self, node: NodeId) {
         self.wiped.insert(node);
     }
 }
@@ -57,34 +57,34 @@ pub(super) struct Disk {
 }
 
 impl Disk {
-    pub fn is_writing(&self) -> bool {
+    pub(crate) fn is_writing(&self) -> bool {
         self.write.is_some()
     }
 
     /// Returns whether the queue entry `seq` ends the current write.
-    pub fn expects(&self, seq: u64) -> bool {
+    pub(crate) fn expects(&self, seq: u64) -> bool {
         self.write == Some(seq)
     }
 
     /// Returns the first event whose effects wait for the disk.
-    pub fn oldest_waiting(&self) -> Option<u32> {
+    pub(crate) fn oldest_waiting(&self) -> Option<u32> {
         self.outbox.first().map(|(_, event)| *event)
     }
 
     /// Starts a write that covers the whole outbox, and ends with the queue entry `seq`.
-    pub fn start_write(&mut self, seq: u64) {
+    pub(crate) fn start_write(&mut self, seq: u64) {
         self.write = Some(seq);
         self.covered = self.outbox.len();
     }
 
     /// Ends the current write, and returns the number of outbox entries that it covers.
-    pub fn finish_write(&mut self) -> usize {
+    pub(crate) fn finish_write(&mut self) -> usize {
         self.write.take().expect("a write under way");
         self.covered
     }
 
     /// Cancels the current write, and returns the effects that waited for it.
-    pub fn cancel_write(&mut self) -> impl Iterator<Item = Effect> {
+    pub(crate) fn cancel_write(&mut self) -> impl Iterator<Item = Effect> {
         self.write = None;
         self.outbox.drain(..).map(|(effect, _)| effect)
     }

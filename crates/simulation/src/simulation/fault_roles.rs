@@ -40,7 +40,7 @@ pub(crate) enum FaultKey {
 
 impl FaultKey {
     /// Returns the fault that a step begins or ends, if it is a lasting one of a node or a link.
-    pub fn of(verb: &Verb) -> Option<FaultKey> {
+    pub(crate) fn of(verb: &Verb) -> Option<FaultKey> {
         Some(match *verb {
             Verb::Crash { node } | Verb::Restart { node, .. } => FaultKey::Crash(node),
             Verb::Pause { node } | Verb::Resume { node } => FaultKey::Pause(node),

@@ -39,7 +39,7 @@ pub struct InFlight {
 
 /// What the network does with a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Transmission {
+pub(crate) enum Transmission {
     /// The message arrives at this time.
     Arrives(u64),
     /// The message and a copy arrive at these times.
@@ -145,7 +145,7 @@ impl Network {
     }
 
     /// Switches to the manual scheduler, without random losses and duplicates, and with links in any order.
-    pub fn take_over(&mut self) {
+    pub(crate) fn take_over(&mut self) {
         self.config.scheduler = Scheduler::Manual;
         self.config.links = Links::AnyOrder;
         self.lateness = None;
@@ -201,13 +201,13 @@ impl Network {
     }
 
     /// Ends all partitions and cuts.
-    pub fn heal(&mut self) {
+    pub(crate) fn heal(&mut self) {
         self.partitioned_from = Default::default();
         self.cut = Default::default();
     }
 
     /// Cuts one direction of a link, or ends the cut.
-    pub fn set_cut(&mut self, from: NodeId, to: NodeId, cut: bool) {
+    pub(crate) fn set_cut(&mut self, from: NodeId, to: NodeId, cut: bool) {
         if cut {
             self.cut[from.index()].insert(to);
         } else {
@@ -216,12 +216,12 @@ impl Network {
     }
 
     /// Delays all messages from and to `node` by `delay_us` microseconds.
-    pub fn set_slow(&mut self, node: NodeId, delay_us: u64) {
+    pub(crate) fn set_slow(&mut self, node: NodeId, delay_us: u64) {
         self.slow[node.index()] = delay_us;
     }
 
     /// Delays all messages from `from` to `to` by `delay_us` microseconds.
-    pub fn set_slow_link(&mut self, from: NodeId, to: NodeId, delay_us: u64) {
+    pub(crate) fn set_slow_link(&mut self, from: NodeId, to: NodeId, delay_us: u64) {
         self.slow_links.retain(|&(sender, receiver, _)| (sender, receiver) != (from, to));
         if delay_us > 0 {
             self.slow_links.push((from, to, delay_us));
@@ -247,7 +247,7 @@ impl Network {
     }
 
     /// Decides whether and when a message sent at `now` arrives.
-    pub fn transmit(&mut self, now: u64, from: NodeId, to: NodeId) -> Transmission {
+    pub(crate) fn transmit(&mut self, now: u64, from: NodeId, to: NodeId) -> Transmission {
         match self.draw_transmission(now, from, to) {
             Transmission::Arrives(drawn) => Transmission::Arrives(self.enqueue(from, to, drawn).at),
             Transmission::Twice(drawn, copy) => {
@@ -357,7 +357,7 @@ impl Network {
     }
 
     /// Returns by how much a typical delay can exceed the minimum in the asynchronous model, in µs.
-    pub(super) fn usual_tail(&self) -> u64 {
+    fn usual_tail(&self) -> u64 {
         2 * self.config.min_us.max(MIN_TAIL_SCALE_US)
     }
 
@@ -379,7 +379,7 @@ impl Network {
     }
 
     /// Records the arrival of message `id`. Returns whether a newer message of this link has arrived before it.
-    pub fn record_arrival(&mut self, from: NodeId, to: NodeId, id: u32) -> bool {
+    pub(crate) fn record_arrival(&mut self, from: NodeId, to: NodeId, id: u32) -> bool {
         let Some(newest) = self.arrived.get_mut(link_index(from, to)) else { return false };
         let was_overtaken = *newest > id;
         *newest = (*newest).max(id + 1);

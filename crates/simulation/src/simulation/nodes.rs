@@ -40,7 +40,6 @@ pub(super) struct TimerState {
 
 /// A node has begun to wait for a leader or a quorum with another timeout than before.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct TimeoutChange {
     pub at: u64,
     pub node: NodeId,
@@ -68,12 +67,12 @@ pub(super) struct Node {
 
 impl Node {
     /// Returns whether the node is up and not paused.
-    pub fn is_running(&self) -> bool {
+    pub(crate) fn is_running(&self) -> bool {
         self.up && !self.paused
     }
 
     /// Stops the node and its timers, and remembers whether it was leader. Its clock keeps running.
-    pub fn crash(&mut self) {
+    pub(super) fn crash(&mut self) {
         self.up = false;
         self.paused = false;
         self.leadership_at_crash = self.leadership;
@@ -93,7 +92,7 @@ pub(super) struct Nodes {
 
 impl Nodes {
     /// Creates the nodes of `scenario` before they start.
-    pub fn new(scenario: &Scenario) -> Self {
+    pub(super) fn new(scenario: &Scenario) -> Self {
         let mut nodes = vec![Node::default(); usize::from(scenario.nodes)];
         if scenario.network.model == Model::PartiallySynchronous {
             let mut random = Stream::Clocks.of(scenario.seed);
@@ -111,55 +110,55 @@ impl Nodes {
         }
     }
 
-    pub fn len(&self) -> usize {
+    pub(super) fn len(&self) -> usize {
         self.nodes.len()
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &Node> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Node> {
         self.nodes.iter()
     }
 
     /// Returns the nodes that are up.
-    pub fn up(&self) -> NodeSet {
+    pub(super) fn up(&self) -> NodeSet {
         NodeId::all(self.len()).filter(|node| self[*node].up).collect()
     }
 
     /// Returns the nodes that are up and not paused.
-    pub fn running(&self) -> NodeSet {
+    pub(super) fn running(&self) -> NodeSet {
         NodeId::all(self.len()).filter(|node| self[*node].is_running()).collect()
     }
 
     /// Returns whether the disk of a node that is not paused is writing.
-    pub fn is_writing(&self) -> bool {
+    pub(crate) fn is_writing(&self) -> bool {
         self.iter().any(|node| node.disk.is_writing() && !node.paused)
     }
 
     /// Returns all intervals in which a node considered itself the leader.
-    pub fn leaderships(&self) -> &PersistentVec<LeadershipInterval> {
+    pub(super) fn leaderships(&self) -> &PersistentVec<LeadershipInterval> {
         &self.leaderships
     }
 
     /// Returns the current leadership of `node`.
-    pub fn leadership(&self, node: NodeId) -> Option<&LeadershipInterval> {
+    pub(crate) fn leadership(&self, node: NodeId) -> Option<&LeadershipInterval> {
         self[node].leadership.and_then(|index| self.leaderships.get(index))
     }
 
     /// Returns the epoch that `node` leads. For a crashed node, returns the epoch that it led when it crashed.
-    pub fn led_epoch(&self, node: NodeId) -> Option<u64> {
+    pub(crate) fn led_epoch(&self, node: NodeId) -> Option<u64> {
         let node = &self[node];
         let leadership = if node.up { node.leadership } else { node.leadership_at_crash };
         leadership.map(|index| self.leaderships[index].epoch)
     }
 
     /// Records that `node` leads `epoch` from `now` on.
-    pub fn begin_leadership(&mut self, node: NodeId, epoch: u64, now: u64) {
+    pub(crate) fn begin_leadership(&mut self, node: NodeId, epoch: u64, now: u64) {
         self.end_leadership(node, now);
         self[node].leadership = Some(self.leaderships.len());
         self.leaderships.push(LeadershipInterval { node, epoch, from: now, to: None });
     }
 
     /// Ends the leadership of `node`, if it leads.
-    pub fn end_leadership(&mut self, node: NodeId, now: u64) {
+    pub(crate) fn end_leadership(&mut self, node: NodeId, now: u64) {
         if let Some(index) = self[node].leadership.take() {
             self.leaderships[index].to = Some(now);
         }

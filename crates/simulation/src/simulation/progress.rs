@@ -23,7 +23,7 @@ pub(super) struct ProgressTracker {
 
 impl ProgressTracker {
     /// Records a delivery at the log index `position`.
-    pub fn note_delivery(&mut self, now: u64, position: u64, is_new_command: bool) {
+    pub(crate) fn note_delivery(&mut self, now: u64, position: u64, is_new_command: bool) {
         if is_new_command {
             self.advanced_at = now;
             self.new_deliveries += 1;
@@ -33,12 +33,12 @@ impl ProgressTracker {
         self.epochs_without_delivery = 0;
     }
 
-    pub fn note_election(&mut self, now: u64) {
+    pub(crate) fn note_election(&mut self, now: u64) {
         self.last_progress_at = now;
     }
 
     /// Records that a node has entered `epoch`.
-    pub fn note_epoch(&mut self, now: u64, epoch: u64) {
+    pub(crate) fn note_epoch(&mut self, now: u64, epoch: u64) {
         if epoch > self.highest_epoch {
             self.highest_epoch = epoch;
             self.epoch_at = now;
@@ -64,7 +64,7 @@ pub(super) struct Disturbances {
 
 impl Disturbances {
     /// Records a fault or an intervention.
-    pub fn note_fault(&mut self, now: u64) {
+    pub(crate) fn note_fault(&mut self, now: u64) {
         self.stable_since = now;
         self.last_input_at = now;
         let [_, previous, latest] = self.last_faults;
@@ -73,26 +73,26 @@ impl Disturbances {
         }
     }
 
-    pub fn note_operation(&mut self, now: u64) {
+    pub(crate) fn note_operation(&mut self, now: u64) {
         self.last_input_at = now;
     }
 
-    pub fn note_clock_set_back(&mut self, now: u64, by_us: u64) {
+    pub(crate) fn note_clock_set_back(&mut self, now: u64, by_us: u64) {
         self.set_back_until = self.set_back_until.max(now) + by_us;
     }
 
     /// Records that the run has reached the global stabilisation time (GST).
-    pub fn note_gst(&mut self, gst_us: u64) {
+    pub(crate) fn note_gst(&mut self, gst_us: u64) {
         self.stable_since = self.stable_since.max(gst_us);
     }
 
     /// Restarts the deadline for progress at `now`, without recording a fault.
-    pub fn restart_deadline(&mut self, now: u64) {
+    pub(crate) fn restart_deadline(&mut self, now: u64) {
         self.stable_since = now;
     }
 
     /// Returns the time at which the last disturbance stops delaying the nodes.
-    pub fn settled_at(&self) -> u64 {
+    pub(crate) fn settled_at(&self) -> u64 {
         self.stable_since.max(self.set_back_until)
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{BinaryHeap, VecDeque};
 
 /// What happens when an entry is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Due {
+pub(super) enum Due {
     /// The message in this slot arrives.
     Arrival { slot: u32 },
     /// This timer of this node fires, unless it was armed again.
@@ -18,7 +18,7 @@ pub enum Due {
 
 /// An entry of the queue. `seq` makes the order total and identifies stale entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Entry {
+pub(super) struct Entry {
     /// The time, in µs.
     pub at: u64,
     /// The sequence number, which increases with every scheduled entry.
@@ -45,7 +45,7 @@ const BUCKETS: u64 = 256;
 ///
 /// Cancelled entries stay in the queue. The caller detects them by comparing `seq` with the one that it expects.
 #[derive(Clone, Debug)]
-pub struct Queue {
+pub(super) struct Queue {
     /// All entries up to the current bucket, sorted.
     near: VecDeque<Entry>,
     /// The number of the current bucket.
@@ -75,14 +75,14 @@ impl Default for Queue {
 
 impl Queue {
     /// Reserves a sequence number for an entry that is pushed now or later.
-    pub fn reserve_seq(&mut self) -> u64 {
+    pub(crate) fn reserve_seq(&mut self) -> u64 {
         self.seq += 1;
         self.seq
     }
 
     /// Adds an entry with a sequence number from [`Queue::reserve_seq`].
     #[inline]
-    pub fn push(&mut self, at: u64, seq: u64, due: Due) {
+    pub(super) fn push(&mut self, at: u64, seq: u64, due: Due) {
         let entry = Entry { at, seq, due };
         let bucket = at >> BUCKET_WIDTH_BITS;
         if bucket <= self.current_bucket {
@@ -107,7 +107,7 @@ impl Queue {
 
     /// Adds an entry and returns its sequence number.
     #[inline]
-    pub fn add(&mut self, at: u64, due: Due) -> u64 {
+    pub(crate) fn add(&mut self, at: u64, due: Due) -> u64 {
         let seq = self.reserve_seq();
         self.push(at, seq, due);
         seq
@@ -115,7 +115,7 @@ impl Queue {
 
     /// Returns the next entry.
     #[inline]
-    pub fn peek(&mut self) -> Option<Entry> {
+    pub(crate) fn peek(&mut self) -> Option<Entry> {
         if self.near.is_empty() {
             self.advance();
         }
@@ -124,7 +124,7 @@ impl Queue {
 
     /// Removes and returns the next entry.
     #[inline]
-    pub fn pop(&mut self) -> Option<Entry> {
+    pub(crate) fn pop(&mut self) -> Option<Entry> {
         let entry = self.peek()?;
         self.near.pop_front();
         Some(entry)

@@ -99,13 +99,13 @@ pub(crate) struct RoleBinder {
 }
 
 impl RoleBinder {
-    pub fn new(roles: FaultRoles, nodes: u8) -> RoleBinder {
+    pub(crate) fn new(roles: FaultRoles, nodes: u8) -> RoleBinder {
         RoleBinder { roles, nodes: NodeId::all(nodes.into()).collect(), ongoing: Vec::new(), deviations: Vec::new() }
     }
 
     /// Returns the step with the nodes of the new run, in which `leader` leads. If it is a fault of the leader and no
     /// node leads, it names that role, so that the run skips it.
-    pub fn bind(&mut self, at_us: Option<u64>, verb: &Verb, leader: Option<NodeId>) -> Verb {
+    pub(crate) fn bind(&mut self, at_us: Option<u64>, verb: &Verb, leader: Option<NodeId>) -> Verb {
         let key = FaultKey::of(verb);
         if let Some(index) = self.ongoing.iter().rposition(|fault| key.is_some() && fault.key() == key) {
             let bound = relabel(verb, &self.ongoing[index].nodes);
@@ -130,7 +130,7 @@ impl RoleBinder {
     }
 
     /// Binds the Byzantine nodes of the earlier run, and the audiences of their twins, to those of the new run.
-    pub fn begin_byzantine_fault(&mut self, config: &ByzantineConfig, leader: Option<NodeId>) {
+    pub(crate) fn begin_byzantine_fault(&mut self, config: &ByzantineConfig, leader: Option<NodeId>) {
         let Some(role) = self.roles.byzantine else { return };
         for (labels, nodes) in role.audiences.into_iter().zip(config.audiences).chain([(role.nodes, config.nodes)]) {
             let mut taken = NodeSet::all(self.nodes.len()).difference(nodes);

@@ -111,17 +111,17 @@ pub(super) struct Script {
 
 impl Script {
     /// Returns the number of pending deliveries, plus one if a `settle` step is in progress.
-    pub fn under_way(&self) -> usize {
+    pub(crate) fn under_way(&self) -> usize {
         self.delivering.len() + usize::from(self.settling)
     }
 
     /// Returns the number of unfinished actions.
-    pub fn unfinished(&self) -> usize {
+    pub(super) fn unfinished(&self) -> usize {
         self.follow_ups.len() + self.under_way()
     }
 
     /// Applies the first matching rule to a message that was just sent.
-    pub fn apply_rules(&mut self, slot: u32, flight: &InFlight) {
+    pub(crate) fn apply_rules(&mut self, slot: u32, flight: &InFlight) {
         let applies = |rule: &Rule| flight.from != flight.to && matches_pattern(rule.pattern, flight);
         let Some(index) = self.rules.iter().position(applies) else { return };
         let rule = &mut self.rules[index];
@@ -137,7 +137,7 @@ impl Script {
     }
 
     /// Records that a step has failed, and returns the reason with which the run ends.
-    pub fn fail(&mut self, step: usize, reason: StepError) -> EndReason {
+    pub(crate) fn fail(&mut self, step: usize, reason: StepError) -> EndReason {
         let message = format!("script[{step}]: {reason}");
         let ended = match reason {
             StepError::Impossible(_) => EndReason::Rejected(message),
@@ -148,7 +148,7 @@ impl Script {
     }
 
     /// Skips the rest of the script.
-    pub fn skip_rest(&mut self, step_count: usize) {
+    pub(crate) fn skip_rest(&mut self, step_count: usize) {
         self.next = step_count;
         self.rules.clear();
         self.delivering.clear();
@@ -156,7 +156,7 @@ impl Script {
     }
 
     /// Returns whether the script is finished.
-    pub fn done(&self, scenario: &Scenario) -> bool {
+    pub(crate) fn done(&self, scenario: &Scenario) -> bool {
         self.next >= scenario.script.len() && self.under_way() == 0
     }
 }
@@ -170,36 +170,36 @@ pub(super) struct Interventions {
 
 impl Interventions {
     /// Creates a list in which no intervention has been executed yet.
-    pub fn pending(all: Arc<Vec<Intervention>>) -> Self {
+    pub(super) fn pending(all: Arc<Vec<Intervention>>) -> Self {
         Interventions { all, executed: 0 }
     }
 
     /// Creates a list in which every intervention has been executed.
-    pub fn completed(all: Arc<Vec<Intervention>>) -> Self {
+    pub(crate) fn completed(all: Arc<Vec<Intervention>>) -> Self {
         Interventions { executed: all.len(), all }
     }
 
-    pub fn all(&self) -> &Arc<Vec<Intervention>> {
+    pub(super) fn all(&self) -> &Arc<Vec<Intervention>> {
         &self.all
     }
 
-    pub fn executed(&self) -> &[Intervention] {
+    pub(crate) fn executed(&self) -> &[Intervention] {
         &self.all[..self.executed]
     }
 
     /// Returns whether the next intervention is due after `events` events.
-    pub fn is_due(&self, events: u32) -> bool {
+    pub(crate) fn is_due(&self, events: u32) -> bool {
         self.all.get(self.executed).is_some_and(|next| next.event <= u64::from(events))
     }
 
     /// Counts the next intervention as executed, and returns its index.
-    pub fn advance(&mut self) -> usize {
+    pub(super) fn advance(&mut self) -> usize {
         self.executed += 1;
         self.executed - 1
     }
 
     /// Replaces the list by one that begins with the executed interventions.
-    pub fn replace(&mut self, all: Arc<Vec<Intervention>>) {
+    pub(crate) fn replace(&mut self, all: Arc<Vec<Intervention>>) {
         debug_assert!(self.executed <= all.len());
         self.all = all;
     }

@@ -29,7 +29,6 @@ pub enum StepError {
 
 /// Why an instruction cannot be executed in the current state of the run.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum VerbError {
     #[error("deliver and settle are for the manual scheduler")]
     NeedsManualScheduler,
@@ -60,7 +59,6 @@ fn phrase(label: &str, value: &Option<impl fmt::Display>) -> String {
 /// No node in the required state has the role that a step or a condition names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("{}", self.message())]
-#[non_exhaustive]
 pub enum RoleError {
     /// No leader is in this state.
     NoLeader(NodeState),
@@ -69,7 +67,7 @@ pub enum RoleError {
 }
 
 impl RoleError {
-    pub(crate) fn message(self) -> &'static str {
+    fn message(self) -> &'static str {
         match self {
             Self::NoLeader(NodeState::Up) => "no node leads",
             Self::NoLeader(NodeState::Crashed) => "no leader has crashed",

@@ -44,11 +44,6 @@ impl Branch {
         }
     }
 
-    /// Returns the number of events that were computed.
-    pub fn events(&self) -> u32 {
-        self.head.events()
-    }
-
     /// Returns the newest world that was computed.
     pub fn head(&self) -> &World {
         &self.head

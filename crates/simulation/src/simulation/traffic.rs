@@ -29,39 +29,39 @@ pub(super) struct Traffic {
 
 impl Traffic {
     /// Creates the traffic of a protocol with `kinds` kinds of message.
-    pub fn new(kinds: usize) -> Self {
+    pub(super) fn new(kinds: usize) -> Self {
         let counts = vec![MessageCounts::default(); kinds];
         Traffic { slots: Vec::new(), held: PersistentMap::default(), next_id: 0, counts }
     }
 
     /// Returns the number of slots, including the free ones.
-    pub fn slots(&self) -> usize {
+    pub(crate) fn slots(&self) -> usize {
         self.slots.len()
     }
 
     /// Returns the id that the next message will get.
-    pub fn next_id(&self) -> u32 {
+    pub(crate) fn next_id(&self) -> u32 {
         self.next_id
     }
 
     /// Assigns an id to a message.
-    pub fn assign_id(&mut self) -> u32 {
+    pub(crate) fn assign_id(&mut self) -> u32 {
         self.next_id += 1;
         self.next_id - 1
     }
 
     /// Returns the counts, by kind.
-    pub fn counts(&self) -> &[MessageCounts] {
+    pub(super) fn counts(&self) -> &[MessageCounts] {
         &self.counts
     }
 
-    pub fn counts_mut(&mut self, kind: u8) -> &mut MessageCounts {
+    pub(crate) fn counts_mut(&mut self, kind: u8) -> &mut MessageCounts {
         &mut self.counts[usize::from(kind)]
     }
 
     /// Puts a message in flight.
     #[inline]
-    pub fn insert(&mut self, slot: u32, flight: InFlight) {
+    pub(super) fn insert(&mut self, slot: u32, flight: InFlight) {
         // Slots can be filled out of order, because a message that waits for a disk write already has one.
         while self.slots.len() <= slot as usize {
             self.slots.push(InFlight { live: false, ..flight });
@@ -73,7 +73,7 @@ impl Traffic {
     }
 
     /// Makes the message in `slot` wait for a manual delivery.
-    pub fn hold(&mut self, slot: u32) {
+    pub(crate) fn hold(&mut self, slot: u32) {
         let flight = &mut self.slots[slot as usize];
         flight.held = true;
         // No queue entry has the sequence number 0, so this cancels the scheduled arrival.
@@ -82,7 +82,7 @@ impl Traffic {
     }
 
     /// Holds all messages except those that a node sent to itself. They can be delivered from `now` on.
-    pub fn hold_all(&mut self, now: u64) {
+    pub(crate) fn hold_all(&mut self, now: u64) {
         for slot in 0..self.slots.len() as u32 {
             let flight = &mut self[slot];
             if flight.live && flight.from != flight.to {
@@ -93,12 +93,12 @@ impl Traffic {
     }
 
     /// Returns the messages in flight with their slots, in no particular order.
-    pub fn in_flight(&self) -> impl Iterator<Item = (u32, &InFlight)> {
+    pub(super) fn in_flight(&self) -> impl Iterator<Item = (u32, &InFlight)> {
         (0..).zip(&self.slots).filter(|(_, flight)| flight.live)
     }
 
     /// Returns the messages in flight that satisfy `wanted`, with their slots, in sending order.
-    pub fn oldest_first(&self, wanted: impl Fn(&InFlight) -> bool) -> impl Iterator<Item = (u32, &InFlight)> {
+    pub(crate) fn oldest_first(&self, wanted: impl Fn(&InFlight) -> bool) -> impl Iterator<Item = (u32, &InFlight)> {
         let wanted = self.in_flight().filter(|(_, flight)| wanted(flight));
         let mut messages: Vec<MessageHandle> =
             wanted.map(|(slot, flight)| MessageHandle { id: flight.id, slot }).collect();
@@ -107,13 +107,13 @@ impl Traffic {
     }
 
     /// Returns whether `slot` still holds message `id`.
-    pub fn contains(&self, id: u32, slot: u32) -> bool {
+    pub(super) fn contains(&self, id: u32, slot: u32) -> bool {
         let flight = &self[slot];
         flight.live && flight.id == id
     }
 
     /// Returns the slot of message `id`, if it is in flight between two nodes.
-    pub fn find(&self, id: u32) -> Option<u32> {
+    pub(super) fn find(&self, id: u32) -> Option<u32> {
         let is_match = |(_, flight): &(u32, &InFlight)| flight.id == id && flight.from != flight.to;
         self.in_flight().find(is_match).map(|(slot, _)| slot)
     }
@@ -121,7 +121,7 @@ impl Traffic {
     /// Returns the slot of the oldest message that waits for a manual delivery.
     ///
     /// Also removes the stale handles before that message from `held`.
-    pub fn oldest_held(&mut self) -> Option<u32> {
+    pub(crate) fn oldest_held(&mut self) -> Option<u32> {
         loop {
             let (&oldest, _) = self.held.iter().next()?;
             let MessageHandle { id, slot } = oldest;
@@ -133,14 +133,14 @@ impl Traffic {
     }
 
     /// Returns the id and slot of each message between two nodes that matches `pattern`, ignoring `pattern.skip`.
-    pub fn all_matching(&self, pattern: Pattern) -> impl Iterator<Item = MessageHandle> {
+    pub(crate) fn all_matching(&self, pattern: Pattern) -> impl Iterator<Item = MessageHandle> {
         let matches =
             self.in_flight().filter(move |(_, flight)| flight.from != flight.to && matches_pattern(pattern, flight));
         matches.map(|(slot, flight)| MessageHandle { id: flight.id, slot })
     }
 
     /// Returns the ids and slots of the `count` oldest matching messages, after skipping `pattern.skip` of them.
-    pub fn oldest_matching(&self, pattern: Pattern, count: Count) -> Vec<MessageHandle> {
+    pub(crate) fn oldest_matching(&self, pattern: Pattern, count: Count) -> Vec<MessageHandle> {
         let mut messages: Vec<MessageHandle> = self.all_matching(pattern).collect();
         let skip = messages.len().min(pattern.skip as usize);
         let end = match count {
@@ -154,7 +154,7 @@ impl Traffic {
     }
 
     /// Returns the messages in flight from one node to another, in the order in which they were sent.
-    pub fn on_link(&self, from: NodeId, to: NodeId) -> Vec<MessageHandle> {
+    pub(crate) fn on_link(&self, from: NodeId, to: NodeId) -> Vec<MessageHandle> {
         let messages = self.oldest_first(|flight| (flight.from, flight.to) == (from, to));
         messages.map(|(slot, flight)| MessageHandle { id: flight.id, slot }).collect()
     }

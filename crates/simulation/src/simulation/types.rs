@@ -77,7 +77,7 @@ pub(super) enum Stream {
 
 impl Stream {
     /// Creates this stream's generator for a run with `seed`.
-    pub fn of(self, seed: u64) -> Random {
+    pub(super) fn of(self, seed: u64) -> Random {
         Random::stream(seed, self as u64)
     }
 }
@@ -104,7 +104,6 @@ pub struct Period {
 
 /// The fault that causes a [`Lapse`]. Δ is the network model's bound on message delay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LapseCause {
     /// A partition, or a link that is cut in at least one direction.
     Cut,
@@ -125,7 +124,6 @@ pub enum LapseCause {
 /// A period in which a fault violates the network model's bounds on delays, processing time or clock drift. Overlapping
 /// faults form one lapse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Lapse {
     /// The fault with which it began.
     pub cause: LapseCause,

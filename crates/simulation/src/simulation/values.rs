@@ -48,7 +48,7 @@ impl Default for Values {
 
 impl Values {
     /// Adds an operation and returns its id.
-    pub fn add(&mut self, op: Op) -> Value {
+    pub(crate) fn add(&mut self, op: Op) -> Value {
         debug_assert!(!matches!(op, Op::Text(_)));
         self.push(op)
     }

@@ -92,13 +92,6 @@ impl Arc {
         (0..=segments).map(move |segment| self.at(from + (to - from) * f64::from(segment) / f64::from(segments)))
     }
 
-    /// Returns the centre, the horizontal radius and the vertical radius of each quarter ellipse. The vertical radius
-    /// is negative if the arc leads upwards.
-    pub fn quarters(&self) -> [(Point, f64, f64); 2] {
-        let (y, half) = ((self.from.y + self.to.y) / 2.0, (self.to.y - self.from.y) / 2.0);
-        [self.from.x, self.to.x].map(|x| (Point { x, y }, x - self.turn.unwrap_or(x), half))
-    }
-
     /// Returns the fraction of the length at which the arc crosses the horizontal line at `y`, if it does.
     pub(super) fn crosses(&self, y: f64) -> Option<f64> {
         let is_above = |fraction: f64| self.at(fraction).y < y;

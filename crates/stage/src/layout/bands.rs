@@ -40,7 +40,6 @@ const MAX_REACH_NOTE_WIDTH: f64 = 11.0;
 
 /// The subject of a note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NoteKind {
     /// How many nodes of a side are active. If they are too few, this holds their number and the quorum size, which are
     /// drawn as dots.
@@ -65,7 +64,6 @@ pub enum NoteKind {
 
 /// A positioned piece of text. Each line is a bold part followed by a regular part.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Note {
     pub area: Rect,
     pub lines: Vec<(String, String)>,
@@ -84,7 +82,6 @@ pub(super) fn regular_line(text: impl Into<String>) -> (String, String) {
 
 /// The vertical line after the last committed entry of a side.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct CommitLine {
     pub area: Rect,
     /// Whether the side is stalled, so that it cannot commit anything.
@@ -127,7 +124,7 @@ pub(super) struct Bands<'a> {
 }
 
 impl<'a> Bands<'a> {
-    pub fn new(content: &'a Content<'a>, room: Room) -> Bands<'a> {
+    pub(super) fn new(content: &'a Content<'a>, room: Room) -> Bands<'a> {
         Bands {
             content,
             room,
@@ -249,7 +246,7 @@ impl<'a> Bands<'a> {
     }
 
     /// Returns the height of the band above a side.
-    pub fn height(&self, side: usize) -> f64 {
+    pub(super) fn height(&self, side: usize) -> f64 {
         let BandHeights { wall, side_note, labels, headings } = self.part_heights(side);
         wall + side_note + labels + headings
     }
@@ -273,7 +270,7 @@ impl<'a> Bands<'a> {
     }
 
     /// Lays out the band of a side, starting at the y coordinate `top`. `rows` are the rows of that side.
-    pub fn place(&mut self, side: usize, top: f64, rows: &mut [Row], sizes: &Sizes) {
+    pub(crate) fn place(&mut self, side: usize, top: f64, rows: &mut [Row], sizes: &Sizes) {
         let content = self.content;
         let heights = self.part_heights(side);
         if side > 0 {

@@ -30,7 +30,6 @@ const MAX_INBOX_RESERVE_SHARE: f64 = 0.35;
 
 /// The layout of everything on the stage except the moving messages.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Board {
     pub sizes: Sizes,
     /// The total height. It exceeds the available height if the rows cannot shrink further, and the page then scrolls.

@@ -47,7 +47,6 @@ const NAME_PADDING: f64 = 4.0;
 
 /// What is written on a card.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct CardLabel {
     /// The sign of a single message.
     pub sign: Option<Sign>,
@@ -61,7 +60,6 @@ pub struct CardLabel {
 
 /// A card for one waiting message, or a summary card for several.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Card {
     pub area: Rect,
     pub label: CardLabel,
@@ -78,7 +76,6 @@ pub struct Card {
 
 /// The messages that wait for one node.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Inbox {
     /// From the node outwards.
     pub cards: Vec<Card>,

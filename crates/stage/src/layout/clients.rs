@@ -29,7 +29,6 @@ const FOLLOWED_WIDTH: f64 = 1.8;
 
 /// The box that shows a client.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ClientBox {
     pub area: Rect,
     /// The bounding box of the line between the client and its node. It is empty if there is no line.
@@ -55,7 +54,13 @@ pub(super) struct Clients {
 
 impl Clients {
     /// Lays out the clients, and adds them to `gutter`. Omits any that an inbox or a note would cover.
-    pub fn place(content: &Content<'_>, rows: &[Row], sizes: &Sizes, room: Room, gutter: &mut Gutter) -> Clients {
+    pub(crate) fn place(
+        content: &Content<'_>,
+        rows: &[Row],
+        sizes: &Sizes,
+        room: Room,
+        gutter: &mut Gutter,
+    ) -> Clients {
         let mut clients = Clients::default();
         if sizes.many || content.shows_spacetime_diagram() {
             return clients;

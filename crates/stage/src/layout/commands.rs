@@ -26,7 +26,6 @@ const LARGE_FONT: f64 = 1.25;
 
 /// The box that shows the contents of a node's state machine.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct StateBox {
     pub node: NodeId,
     pub area: Rect,

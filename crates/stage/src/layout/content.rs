@@ -46,7 +46,6 @@ pub(super) enum Folding {
 
 /// What the stage shows.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct Content<'a> {
     pub cluster: &'a Cluster,
     pub logs: &'a Logs,
@@ -221,7 +220,7 @@ impl<'a> Content<'a> {
     }
 
     /// Returns the nodes' pending work, if it gets an area of its own.
-    pub fn open_work(&self) -> Option<&'a OpenWork> {
+    pub(crate) fn open_work(&self) -> Option<&'a OpenWork> {
         let has_space = !self.shows_spacetime_diagram() && self.folding < Folding::Work;
         if has_space && self.detail.shows(Topic::Work) { self.work } else { None }
     }
@@ -279,7 +278,7 @@ impl<'a> Content<'a> {
     }
 
     /// Returns the facts about a node that must appear as text. The rows of a large cluster have no space for any.
-    pub fn facts(&self, node: NodeId) -> Vec<Fact> {
+    pub(crate) fn facts(&self, node: NodeId) -> Vec<Fact> {
         let Some(evidence) = self.evidence else { return Vec::new() };
         if self.is_large_cluster() || self.shows_spacetime_diagram() {
             return Vec::new();

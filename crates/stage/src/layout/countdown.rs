@@ -16,7 +16,6 @@ const GAP: f64 = 12.0;
 
 /// The display of the time that remains until a node times out.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Countdown {
     pub bar: Rect,
     /// The label above the bar.

@@ -19,7 +19,6 @@ const MIN_CLIENT_PATH: f64 = 4.5;
 
 /// The straight line between a client and a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ClientPath {
     pub from: Point,
     pub to: Point,
@@ -30,7 +29,6 @@ pub struct ClientPath {
 
 /// The geometry that is needed to lay out the moving messages.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Gutter {
     /// The bounds for message icons and labels.
     pub area: Rect,

@@ -17,7 +17,6 @@ const BAR_CLEARANCE: f64 = 13.0;
 
 /// One direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Lane {
     pub from: NodeId,
     pub to: NodeId,
@@ -47,7 +46,12 @@ pub(super) struct Lanes {
 
 impl Lanes {
     /// Returns the lanes of a cluster. `path` gives the path from one node to another.
-    pub fn of(cluster: &Cluster, links: &Links, senders: Option<f64>, path: impl Fn(NodeId, NodeId) -> Arc) -> Lanes {
+    pub(super) fn of(
+        cluster: &Cluster,
+        links: &Links,
+        senders: Option<f64>,
+        path: impl Fn(NodeId, NodeId) -> Arc,
+    ) -> Lanes {
         let up = cluster.nodes.iter().filter(|node| node.up()).map(|node| node.id).collect();
         let mut lanes = Lanes { links: links.clone(), senders, up, permanent: Vec::new() };
         for side in &cluster.sides {
@@ -68,7 +72,7 @@ impl Lanes {
     }
 
     /// Returns the lane from `from` to `to`, without its bars.
-    pub fn lane(&self, from: NodeId, to: NodeId, arc: Arc) -> Lane {
+    pub(crate) fn lane(&self, from: NodeId, to: NodeId, arc: Arc) -> Lane {
         Lane {
             from,
             to,
@@ -82,17 +86,17 @@ impl Lanes {
     }
 
     /// Returns the permanent lane from `from` to `to`, if there is one.
-    pub fn find(&self, from: NodeId, to: NodeId) -> Option<&Lane> {
+    pub(super) fn find(&self, from: NodeId, to: NodeId) -> Option<&Lane> {
         self.permanent.iter().find(|lane| (lane.from, lane.to) == (from, to))
     }
 
     /// Returns the fraction of a lane at which an adversary holds its messages back.
-    pub fn hold_fraction(&self, lane: &Lane) -> f64 {
+    pub(crate) fn hold_fraction(&self, lane: &Lane) -> f64 {
         self.clearest(lane, HOLD_FRACTIONS)
     }
 
     /// Returns the number of lanes that pass through an area.
-    pub fn crossings(&self, area: Rect) -> usize {
+    pub(crate) fn crossings(&self, area: Rect) -> usize {
         let radius = area.width.max(area.height) / 2.0;
         self.permanent.iter().filter(|lane| lane.distance(area.middle()) < radius).count()
     }

@@ -54,7 +54,6 @@ const VOTES: [Glyph; 2] = [Glyph::Stored, Glyph::Yes];
 
 /// The positioned entries. Coordinates are relative to the legend's top left corner.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Legend {
     pub height: f64,
     pub entries: Vec<(Rect, Entry)>,

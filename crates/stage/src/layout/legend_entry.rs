@@ -4,7 +4,6 @@ use crate::signs::Glyph;
 
 /// The symbol that a legend entry explains. The legend lists entries in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Sample {
     /// No symbol: the entry is the caption of the whole picture.
     Caption,
@@ -42,7 +41,6 @@ pub enum Sample {
 
 /// An entry of the legend.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Entry {
     pub sample: Sample,
     /// The explanation beside the sample.

@@ -76,7 +76,6 @@ use super::traffic::Traffic;
 
 /// The stage at one moment.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Layout {
     pub board: Board,
     pub flow: Flow,

@@ -10,7 +10,6 @@ use consensus_views::protocols::broadcast::held_back::Name;
 
 /// A tile in a node's row that is not part of its log.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Parked {
     pub area: Rect,
     pub name: Name,

@@ -37,20 +37,20 @@ pub(super) struct Ring {
 
 impl Ring {
     /// Returns a column of nodes of this size between the x coordinates `left` and `right`.
-    pub fn column([left, right]: [f64; 2], rows: usize, node: f64, font: f64) -> Ring {
+    pub(crate) fn column([left, right]: [f64; 2], rows: usize, node: f64, font: f64) -> Ring {
         Ring { left, right, node, senders: Some(left + (SENDER_NAME_WIDTH * font).ceil()), rows }
     }
 
     /// Spreads a column into a ring for rows that are at least `row_height` apart. The nodes shrink until no link
     /// crosses one. Returns `None` if they would become too small.
-    pub fn spread(self, row_height: f64) -> Option<Ring> {
+    pub(crate) fn spread(self, row_height: f64) -> Option<Ring> {
         let sizes = (0..).map(|step| self.node - f64::from(step)).take_while(|size| *size >= MIN_NODE_SIZE);
         let mut rings = sizes.map(|node| Ring { node, senders: None, ..self });
         rings.find(|ring| ring.clearance(row_height) >= ring.node / 2.0 + LINK_CLEARANCE)
     }
 
     /// Returns the box of the node in the row with this number, whose middle is at `y`.
-    pub fn disc(&self, row: usize, y: f64) -> Rect {
+    pub(crate) fn disc(&self, row: usize, y: f64) -> Rect {
         Rect::around(Point { x: self.x(row), y }, self.node, self.node)
     }
 

@@ -25,7 +25,6 @@ const MIN_LAG: u64 = 4;
 
 /// The kind of a line of text beside a node, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RoleKind {
     /// The node's role or status, in bold.
     Status,
@@ -37,7 +36,6 @@ pub enum RoleKind {
 
 /// A line beside a node.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct RoleLine {
     pub text: String,
     pub kind: RoleKind,

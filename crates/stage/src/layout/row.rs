@@ -27,7 +27,6 @@ const QUESTION_SHARE: f64 = 0.68;
 
 /// The row of a node. A Byzantine node runs two copies of the protocol (twins), and has a row for each.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Row {
     pub node: NodeId,
     /// 1 for the second twin of a Byzantine node, otherwise 0.

@@ -33,7 +33,7 @@ pub(super) struct RowPlan {
 impl RowPlan {
     /// Plans the rows beside a ring. Their distance depends only on the available space and on the sides of the network,
     /// and what a row shows must fit into it. `room` is `available` without the column of states.
-    pub fn beside_ring(content: &Content<'_>, room: Room, available: Room) -> RowPlan {
+    pub(crate) fn beside_ring(content: &Content<'_>, room: Room, available: Room) -> RowPlan {
         let rows = content.slot_total() as f64;
         let sides = content.cluster.sides.len();
         let bands_height = |folding: Folding, sides: usize| {
@@ -71,7 +71,7 @@ impl RowPlan {
     }
 
     /// Plans the rows of a column with curved paths. They share the height that the other parts leave.
-    pub fn in_column(content: &Content<'_>, room: Room) -> RowPlan {
+    pub(crate) fn in_column(content: &Content<'_>, room: Room) -> RowPlan {
         let rows = content.slot_total() as f64;
         let heights_with = |folding: Folding| {
             let content = &Content { folding, ..*content };

@@ -10,7 +10,6 @@ const MAX_BANDS_SHARE: f64 = 0.3;
 
 /// The horizontal extent of a tile or a segment.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Span {
     pub first: u64,
     pub last: u64,

@@ -100,7 +100,6 @@ const MAX_PICTURE_SCALE: f64 = 1.3;
 
 /// The space that is available for the rows.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Room {
     pub width: f64,
     pub height: f64,
@@ -175,7 +174,6 @@ impl WorkLocation {
 
 /// The sizes that all rows share.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Sizes {
     /// Whether the stage is so narrow that each role is drawn above its log.
     pub compact: bool,

@@ -22,7 +22,6 @@ const MAX_SEATS: usize = 9;
 
 /// A positioned tally.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct PlacedTally {
     pub area: Rect,
     /// The kind of message that is counted.
@@ -58,7 +57,7 @@ pub(super) struct TallyLayout<'a> {
 
 impl TallyLayout<'_> {
     /// Lays out all tallies with the longest labels that fit. Returns none unless all of them fit.
-    pub fn labelled(&self, lines: &[Rect]) -> Vec<PlacedTally> {
+    pub(crate) fn labelled(&self, lines: &[Rect]) -> Vec<PlacedTally> {
         let labels: Vec<_> = self.work.tallies.iter().map(|tally| self.labels(tally)).collect();
         for form in self.forms() {
             for variant in 0..LABEL_VARIANTS {
@@ -72,7 +71,7 @@ impl TallyLayout<'_> {
     }
 
     /// Places the tallies in one line without labels.
-    pub fn bare(&self, line: Rect) -> Vec<PlacedTally> {
+    pub(crate) fn bare(&self, line: Rect) -> Vec<PlacedTally> {
         self.forms().find_map(|form| self.place(&[line], form, std::iter::repeat(String::new()))).unwrap_or_default()
     }
 

@@ -28,7 +28,6 @@ const COIN_WIDTH: f64 = 1.6;
 
 /// The layout of one node's pending work.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct WorkArea {
     pub node: NodeId,
     /// Which copy of a Byzantine node the work belongs to; see [`Row::face`].

@@ -17,7 +17,6 @@ const POINTED_LINES: f64 = 1.8;
 
 /// The description of one wave.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct WaveLine {
     pub sign: Sign,
     /// The paper's name for the messages.
@@ -101,7 +100,6 @@ impl WaveLine {
 
 /// A kind of message that is named without its route and its fields, because both lines describe other kinds.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct KindLabel {
     pub sign: Sign,
     pub name: &'static str,
@@ -111,7 +109,6 @@ pub struct KindLabel {
 
 /// All labels for the messages that are visible at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct WaveLabels {
     pub lines: [Option<WaveLine>; 2],
     /// In the order of their appearance.
@@ -120,7 +117,6 @@ pub struct WaveLabels {
 
 /// A line with the other kinds that share its width.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct FittedLine {
     pub wave: Option<WaveLine>,
     pub other_kinds: Vec<KindLabel>,

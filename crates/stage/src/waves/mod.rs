@@ -61,7 +61,7 @@ impl Wave {
     }
 
     /// Returns the message under the pointer as a wave of its own, with all its fields under their names in the paper.
-    pub fn pointed(scene: &Scene<'_>, frame_state: FrameState<'_>, traffic: &Traffic) -> Option<Wave> {
+    fn pointed(scene: &Scene<'_>, frame_state: FrameState<'_>, traffic: &Traffic) -> Option<Wave> {
         let id = frame_state.pointed?;
         let world = scene.session.world();
         let message: Message<'_> =

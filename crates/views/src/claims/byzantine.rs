@@ -12,7 +12,6 @@ use consensus_simulation::simulation::World;
 
 /// A statement about Byzantine nodes. The comment on each variant defines when it is true.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum ByzantineClaim {
     /// These nodes are Byzantine.
     Equivocate(NodeSet),

@@ -14,7 +14,6 @@ use consensus_simulation::simulation::World;
 
 /// A claim about the order of deliveries, or about how a protocol without a leader finds it.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum OrderClaim {
     /// Explains how Lamport's protocol orders messages.
     Timestamps,

@@ -6,7 +6,6 @@ use consensus_simulation::diagnosis::stall::RootCause;
 
 /// A statement about a stalled run. The comment on each variant defines when it is true.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum StallClaim {
     /// The engine has diagnosed `cause` as the root cause of the stall, and describes it as `title`.
     Stalled { cause: RootCause, title: String },

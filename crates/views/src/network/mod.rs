@@ -21,7 +21,7 @@ use consensus_simulation::scenario::{Model, Verb};
 use consensus_simulation::simulation::{InFlight, MessageStatus, World};
 
 /// The number of messages whose delays are shown.
-pub const RECENT: usize = 48;
+const RECENT: usize = 48;
 /// How many of the latest messages are searched for delays to show.
 const MAX_SEARCHED_MESSAGES: usize = 400;
 
@@ -89,7 +89,7 @@ impl NetworkStatus {
     }
 
     /// Returns whether the clocks run at different rates.
-    pub fn clocks_drift(&self) -> bool {
+    fn clocks_drift(&self) -> bool {
         self.clocks.iter().any(|clock| clock.ppm != 0)
     }
 

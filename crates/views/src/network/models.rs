@@ -3,7 +3,7 @@
 use consensus_simulation::scenario::Model;
 
 /// Returns the indefinite article for a model's name, with a trailing space, as in "over a synchronous network".
-pub fn article(model: Model) -> &'static str {
+pub(crate) fn article(model: Model) -> &'static str {
     if model == Model::Asynchronous { "an " } else { "a " }
 }
 

@@ -54,7 +54,7 @@ pub fn destabilize(world: &World) -> Option<Verb> {
 }
 
 /// Returns the step that lets an unstable network stabilise.
-pub fn stabilize(world: &World) -> Option<Verb> {
+pub(crate) fn stabilize(world: &World) -> Option<Verb> {
     (world.is_unstable() && !world.network().manual()).then_some(Verb::Stabilize)
 }
 

@@ -10,7 +10,6 @@ use consensus_simulation::simulation::{Lapse, LapseCause, World};
 
 /// Whether a run meets the timing bounds of its model. Times are in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Timing {
     /// No fault has suspended the bounds, or the model has none.
     Kept,
@@ -65,7 +64,6 @@ fn withdrawn_gst(world: &World, lapses: &[Lapse]) -> Option<u64> {
 
 /// The guarantees that remain when the network is weaker than the protocol or the model assumes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Outlook {
     /// The protocol's safety does not depend on the violated bounds.
     Safe,

@@ -7,7 +7,7 @@ use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing};
 use crate::claims::verdict::{breach, lost_guarantee};
 use crate::english::{short_seconds, upper};
 use consensus_protocols::protocol::ProtocolInfo;
-use consensus_simulation::scenario::{Model, Verb};
+use consensus_simulation::scenario::Model;
 use consensus_simulation::simulation::LapseCause;
 
 pub const CLOCKS: &str = "The clocks of this run";
@@ -50,7 +50,7 @@ pub fn timing(timing: Timing) -> Option<String> {
 }
 
 /// Returns the cause of a lapse as a clause.
-pub(crate) fn lapse(cause: LapseCause) -> String {
+fn lapse(cause: LapseCause) -> String {
     match cause {
         LapseCause::Pause(node) => format!("{node} was paused"),
         LapseCause::Clock(node) => format!("the clock of {node} was changed"),
@@ -97,7 +97,6 @@ pub fn note(
 }
 
 /// The parts of a [`note`], in their order.
-#[non_exhaustive]
 pub struct Note {
     pub warning: Option<&'static str>,
     pub explanation: String,
@@ -145,21 +144,6 @@ pub fn bound(bound: Bound) -> String {
     }
 }
 
-/// Returns a text description of the chart of delays.
-pub fn delays(status: &NetworkStatus) -> String {
-    let promise = match status.bound {
-        Bound::Holds(us) => format!("The bound on delays, Δ, is {}.", short_seconds(us)),
-        Bound::Suspended(us) => format!("At present, delays can exceed Δ, {}.", short_seconds(us)),
-        Bound::None => "Delays have no bound.".to_owned(),
-        Bound::Adversary => "An adversary chooses the delays.".to_owned(),
-    };
-    let late = status.delays.iter().filter(|delay| delay.late).count();
-    format!(
-        "{promise} Each mark is a recent message; its height is the delay. Late: {late} of {}.",
-        status.delays.len()
-    )
-}
-
 /// Returns the label beside the clock icons.
 pub fn clocks(status: &NetworkStatus) -> &'static str {
     if status.clocks.is_empty() {
@@ -182,19 +166,4 @@ pub fn clock(clock: &NodeClock) -> [String; 3] {
         format!("{}{}.{:03} ms", sign(clock.ahead_us < 0), ahead / 1000, ahead % 1000),
         format!("{}{} ppm", sign(clock.ppm < 0), clock.ppm.unsigned_abs()),
     ]
-}
-
-/// Returns the label of the button that disrupts or restores the network. It follows a sentence that ends in "network".
-pub fn step(verb: &Verb) -> &'static str {
-    match verb {
-        Verb::Destabilize(_) => "Make it unstable",
-        Verb::Stabilize => "Let it stabilise",
-        Verb::StartAdversary => "Add an adversary",
-        _ => "Remove the adversary",
-    }
-}
-
-/// Returns the label of the message that has been in flight longest, with its age rounded down to 10 ms.
-pub fn overdue(us: u64) -> String {
-    format!("late: {} in flight", short_seconds(us / 10_000 * 10_000))
 }

@@ -170,7 +170,7 @@ pub struct Subject<'a> {
 
 impl Subject<'_> {
     /// Formats an index of the node's log, as in "index 3 (A2)".
-    pub fn describe_index(&self, position: u64) -> String {
+    pub(crate) fn describe_index(&self, position: u64) -> String {
         IndexedCommand::of(self.world, self.id, position).words(self.world)
     }
 

@@ -54,7 +54,7 @@ pub fn within<'a>(value: &'a FieldValue, inner: &str) -> Vec<&'a FieldValue> {
 }
 
 /// Joins values with commas, as in "n0, n2", or returns `None` if there are none. The values must not contain commands.
-pub fn listed<'a>(values: impl IntoIterator<Item = &'a FieldValue>) -> Option<String> {
+pub(crate) fn listed<'a>(values: impl IntoIterator<Item = &'a FieldValue>) -> Option<String> {
     let texts = Vec::from_iter(values.into_iter().map(|value| value.show(&|_| String::new())));
     (!texts.is_empty()).then(|| texts.join(", "))
 }

@@ -4,30 +4,30 @@
 //! A protocol without a submodule gets the default view in [`neutral`], which uses only protocol-independent data.
 
 pub mod ben_or;
-pub mod ben_or_log;
+pub(crate) mod ben_or_log;
 pub mod broadcast;
 pub mod facts;
 pub mod floodset;
-pub mod floodset_log;
+pub(crate) mod floodset_log;
 pub mod label;
-pub mod lamport;
+pub(crate) mod lamport;
 pub mod logs;
-pub mod multi_paxos;
+pub(crate) mod multi_paxos;
 pub mod narration;
 pub mod neutral;
 pub mod past;
 pub mod paxos;
 pub mod payload;
-pub mod pbft;
+pub(crate) mod pbft;
 pub mod picture;
 pub mod raft;
-pub mod sequencer;
+pub(crate) mod sequencer;
 mod style;
 #[cfg(test)]
 mod tutorial;
 pub mod twins;
 pub mod view;
-pub mod vr;
+pub(crate) mod vr;
 pub mod words;
 pub mod work;
 pub mod zab;

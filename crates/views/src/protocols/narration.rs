@@ -48,7 +48,7 @@ pub struct Narration {
 
 impl Narration {
     /// The default narration, without any protocol-specific text.
-    pub const NEUTRAL: Narration = Narration {
+    pub(crate) const NEUTRAL: Narration = Narration {
         phrases: &[],
         reasons: &[],
         commit_rules: &[],
@@ -255,27 +255,27 @@ pub struct NarratedRule {
 
 /// Pairs a rule with its template. In a constant, a template that uses an operand which the rule lacks fails to
 /// compile.
-pub const fn told<const N: usize>(rule: TypedRule<N>, used: RuleUsage, words: &'static str) -> NarratedRule {
+pub(crate) const fn told<const N: usize>(rule: TypedRule<N>, used: RuleUsage, words: &'static str) -> NarratedRule {
     assert!(operand_count(words) <= N, "the words name an operand that the rule lacks");
     NarratedRule { rule: rule.0, used, words }
 }
 
 // Templates that several protocols share.
-pub const ACKNOWLEDGES: &str = "acknowledge{s} {what}";
-pub const PROMISES: &str = "promise{s} {epoch}";
+const ACKNOWLEDGES: &str = "acknowledge{s} {what}";
+pub(crate) const PROMISES: &str = "promise{s} {epoch}";
 /// The phrase for a leader's replication message, such as AppendEntries.
-pub const LOG: Phrase =
+pub(crate) const LOG: Phrase =
     phrase(MessageRole::Command, "{from} sends {what}", "{from} sends {kind} to {to}, with {what}.", ACKNOWLEDGES);
-pub const PREPARE: Phrase = phrase(
+pub(crate) const PREPARE: Phrase = phrase(
     MessageRole::Election,
     "{from} asks for promises",
     "{from} sends Prepare to {to}: it asks for a promise to refuse every ballot below {number}. Only {from} \
      may use that number.",
     PROMISES,
 );
-pub const BROADCAST: Phrase =
+pub(crate) const BROADCAST: Phrase =
     phrase(MessageRole::Command, "{from} broadcasts {what}", "{from} sends {what} to {to}.", "");
-pub const HIGHER_BALLOT: &str = "{it} {has} promised the higher ballot {1}";
-pub const NO_QUORUM: &str = "no quorum has answered it in time";
-pub const HOLDS_BACK: RuleUsage = RuleUsage::Beat("{from} hold{s} {0} back");
-pub const WAS_PENDING: &str = "it no longer has to wait for an earlier message";
+pub(crate) const HIGHER_BALLOT: &str = "{it} {has} promised the higher ballot {1}";
+pub(crate) const NO_QUORUM: &str = "no quorum has answered it in time";
+pub(crate) const HOLDS_BACK: RuleUsage = RuleUsage::Beat("{from} hold{s} {0} back");
+pub(crate) const WAS_PENDING: &str = "it no longer has to wait for an earlier message";

@@ -101,7 +101,7 @@ pub fn leader(node: &Subject<'_>, leader: &Datum) -> String {
 }
 
 /// Says how much of a leader's log each other node has acknowledged.
-pub fn acknowledged(node: &Subject<'_>, positions: &Datum) -> Option<String> {
+pub(crate) fn acknowledged(node: &Subject<'_>, positions: &Datum) -> Option<String> {
     let Datum::Positions(positions) = positions else { return None };
     let mut groups: BTreeMap<u64, NodeSet> = BTreeMap::new();
     for (peer, position) in positions {
@@ -116,6 +116,6 @@ pub fn acknowledged(node: &Subject<'_>, positions: &Datum) -> Option<String> {
 }
 
 /// Says what a node has decided.
-pub fn decided(node: &Subject<'_>, decided: &Datum) -> String {
+pub(crate) fn decided(node: &Subject<'_>, decided: &Datum) -> String {
     decided.value().map_or("It has not decided.".to_owned(), |value| format!("It has decided {}.", node.value(value)))
 }

@@ -13,7 +13,6 @@ pub struct NodeState {
     pub event: u32,
     pub node: NodeId,
     data: Vec<Datum>,
-    texts: Vec<String>,
     /// The number of its writes that have not reached the disk.
     pending_writes: usize,
     /// Whether the node has started in this event.
@@ -24,11 +23,6 @@ impl NodeState {
     /// Returns the value of the variable with this index.
     pub fn datum(&self, variable: usize) -> &Datum {
         &self.data[variable]
-    }
-
-    /// Returns a variable as text.
-    pub fn text(&self, variable: usize) -> &str {
-        &self.texts[variable]
     }
 
     /// Returns a variable as a number, or 0 if it is not one.
@@ -128,11 +122,8 @@ impl Past {
         if !just_started && last.is_some_and(|last| last.data == data && last.pending_writes == pending_writes) {
             return;
         }
-        let variables = world.cluster().variables(node, &|value| world.values().show(value));
-        let named_texts = variables.into_iter().map(|variable| (variable.name, variable.value)).collect();
-        let texts = select(names, named_texts).unwrap_or_default();
         self.latest[node.index()] = Some(self.states.len());
-        self.states.push(NodeState { event: world.events() - 1, node, data, texts, pending_writes, just_started });
+        self.states.push(NodeState { event: world.events() - 1, node, data, pending_writes, just_started });
     }
 }
 

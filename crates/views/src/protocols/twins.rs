@@ -16,7 +16,6 @@ use std::rc::Rc;
 
 /// The Byzantine nodes and their second twins. [`Cluster`] and [`Logs`] already describe the first twins.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct TwinStates {
     pub byzantine: NodeSet,
     /// The honest nodes that hear the first twins, and those that hear the second twins.
@@ -29,7 +28,6 @@ pub struct TwinStates {
 
 /// The status and the log of a Byzantine node's second twin.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct SecondTwin {
     pub node: Node,
     pub list: Rc<List>,

@@ -11,7 +11,6 @@ use consensus_simulation::simulation::World;
 
 /// A small label for one pending item, such as a queued command.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Chip {
     /// The name of the item, shown in bold.
     pub name: String,
@@ -36,7 +35,6 @@ impl Chip {
 
 /// The senders from which a node has received one kind of message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Tally {
     /// The full and the abbreviated name of the message kind.
     pub names: [&'static str; 2],
@@ -63,7 +61,6 @@ impl Tally {
 
 /// The work in progress of one node.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Work {
     pub chips: Vec<Chip>,
     /// Alternative wordings of what the node waits for, longest first.
@@ -99,7 +96,6 @@ impl Work {
 
 /// The work in progress of all nodes, with its heading and legends.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct OpenWork {
     /// A short heading, such as "Queue".
     pub title: &'static str,

@@ -22,7 +22,6 @@ pub const STOP: &str = "Make it honest";
 
 /// The leader cannot become Byzantine, because no running node is the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[error("There is no {role} at the moment.")]
 pub struct NoLeaderError {
     /// The protocol's term for its leader, such as "primary".

@@ -8,7 +8,6 @@ use consensus_simulation::properties::Name;
 
 /// A group of protocols.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Family {
     /// Total order in the partially synchronous model, with a majority.
     AfterGst,

@@ -13,9 +13,7 @@ pub mod setting_words;
 pub mod words;
 
 pub use crate::network::promise::{Liveness, Lost, Needs, Promise, Safety};
-pub use crate::network::steps::{
-    beyond_timeouts, destabilize, network_step, stabilize, start_adversary, stop_adversary,
-};
+pub use crate::network::steps::{beyond_timeouts, destabilize, network_step, start_adversary, stop_adversary};
 pub use choices::scenario_in_model;
 pub use choices::{first_run, has_faults, resized, run_of, with_model, with_protocol};
 pub use families::Family;

@@ -1,10 +1,9 @@
 //! The user-facing text of the run selector and its menus. The selector reads as a sentence, such as "Raft on 5 nodes
 //! over a synchronous network", in which the protocol, the size and the network each open a menu.
 
-use crate::network::{self, Outlook, Timing};
 use consensus_simulation::scenario::{Model, Scenario};
 
-pub use crate::network::models::{article, model};
+pub use crate::network::models::model;
 
 pub const LABEL: &str = "The run";
 pub const ON: &str = " on ";
@@ -15,7 +14,6 @@ pub const NODES: &str = "How many nodes?";
 pub const AGAIN: &str = "Start again with a new seed";
 pub const MODELS: &str = "What does the network promise?";
 pub const MORE: &str = "All settings";
-pub const GROUPS: [&str; 3] = ["Many commands, one order", "One value", "Broadcast"];
 
 /// Describes a network model: a short summary, followed by one text for each heading in [`PROMISE_NAMES`].
 pub fn promises(model: Model) -> [&'static str; 4] {
@@ -41,14 +39,6 @@ pub fn promises(model: Model) -> [&'static str; 4] {
              run. With coins and a correct majority, nodes decide with probability 1. Random delays usually allow progress.",
         ],
     }
-}
-
-/// Describes the guarantees that the protocol lacks in the scenario's network model, if any. The page uses
-/// [`Outlook`] instead, which also considers what has happened in the run.
-pub fn outside_model(scenario: &Scenario) -> Option<String> {
-    let world = consensus_engine::session::Session::try_new(scenario.clone()).ok()?.world().clone();
-    let (warning, note) = network::words::note(scenario.protocol, Timing::Kept, Outlook::of(&world, Timing::Kept))?;
-    Some(warning.map_or_else(|| note.clone(), |warning| format!("{note} {warning}")))
 }
 
 /// Returns the label of the button that opens a scenario's description.

@@ -6,7 +6,7 @@
 use crate::perspective::{LastSeen, Perspective};
 use crate::state::run;
 use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet, Problem};
-use consensus_simulation::scenario::{Scenario, Verb};
+use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::{EventKind, World};
 use consensus_simulation::sorting::CompactSort;
 
@@ -177,13 +177,6 @@ impl Cluster {
     pub fn crashed(&self) -> NodeSet {
         self.nodes.iter().filter(|node| node.status == Status::Crashed).map(|node| node.id).collect()
     }
-
-    /// Returns the scenario action that partitions the network below the first `rows` rows.
-    pub fn cut_below(&self, rows: usize) -> Verb {
-        let above: NodeSet = self.rows().take(rows).collect();
-        let below: NodeSet = self.rows().skip(rows).collect();
-        Verb::Partition { groups: vec![above, below] }
-    }
 }
 
 /// Sets [`Node::reaches`] for the sender of each cut link.
@@ -295,6 +288,7 @@ mod tests {
     use crate::setup;
     use consensus_engine::session::Session;
     use consensus_simulation::scenario::Links;
+    use consensus_simulation::scenario::Verb;
 
     fn cluster_after(verbs: &[Verb]) -> Cluster {
         // On links that keep order, a cut in one direction stops the acknowledgements of the other one, too.
@@ -337,9 +331,8 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_between_two_rows_separates_what_is_above_from_what_is_below() {
+    fn a_healthy_cluster_has_one_leader_and_needs_a_majority() {
         let cluster = cluster_after(&[]);
-        assert_eq!(cluster.cut_below(2), Verb::Partition { groups: vec![set(&[0, 1]), set(&[2, 3, 4])] });
         assert_eq!(cluster.leaders().len(), 1);
         assert_eq!(cluster.need, Some(3));
     }

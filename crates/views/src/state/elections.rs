@@ -34,7 +34,6 @@ pub fn timeouts(world: &World, now: u64, includes_role: fn(NodeRole) -> bool) ->
 
 /// The election timer of a follower or a candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ElectionTimer {
     pub node: NodeId,
     /// The duration for which it was set, µs.

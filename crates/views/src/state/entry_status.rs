@@ -71,7 +71,7 @@ impl<'a> ClusterLogs<'a> {
     }
 
     /// Returns the logs of `nodes`.
-    pub fn among(&self, nodes: NodeSet) -> impl Iterator<Item = &NodeLog<'a>> + Clone {
+    pub(crate) fn among(&self, nodes: NodeSet) -> impl Iterator<Item = &NodeLog<'a>> + Clone {
         self.logs.iter().filter(move |log| nodes.contains(log.id))
     }
 
@@ -87,7 +87,12 @@ impl<'a> ClusterLogs<'a> {
     }
 
     /// Works like [`ClusterLogs::entry`] for the second twin of a Byzantine node.
-    pub fn second_twin_entry(&self, node: NodeId, twin: &NodeSummary, index: u64) -> Option<(LogEntry, EntryStatus)> {
+    pub(crate) fn second_twin_entry(
+        &self,
+        node: NodeId,
+        twin: &NodeSummary,
+        index: u64,
+    ) -> Option<(LogEntry, EntryStatus)> {
         let entry = self.world.cluster().second_log_entry(node, index)?;
         // A Byzantine node's commit index counts only up to the last index that an honest node has delivered.
         let is_known = index <= twin.committed.min(self.world.max_delivered_index());

@@ -104,7 +104,7 @@ impl<'a> NodeLog<'a> {
     }
 
     /// Returns the number of clients' commands up to the index `last`. A retried command counts once.
-    pub fn commands_up_to(&self, last: u64) -> u64 {
+    pub(crate) fn commands_up_to(&self, last: u64) -> u64 {
         let mut application = self.world.application(self.id).clone();
         // A user-written protocol's own log may differ from its deliveries, so count the log itself.
         if self.reconstructed_up_to < application.position || last < application.position {

@@ -43,18 +43,18 @@ pub(super) fn use_search(scenario: Rc<Scenario>) -> Search {
 }
 
 impl Search {
-    pub fn is_running(&self) -> bool {
+    pub(super) fn is_running(&self) -> bool {
         self.checker.is_some() && self.results.verdict.is_none()
     }
 
     /// Returns a click handler that calls `action` on this search.
-    pub fn on_click(&self, action: impl Fn(&Search) + 'static) -> Callback<MouseEvent> {
+    pub(super) fn on_click(&self, action: impl Fn(&Search) + 'static) -> Callback<MouseEvent> {
         let search = self.clone();
         Callback::from(move |_: MouseEvent| action(&search))
     }
 
     /// Clears the results, and runs `job` in a new worker.
-    pub fn start(&self, kind: SearchKind, job: Job) {
+    pub(super) fn start(&self, kind: SearchKind, job: Job) {
         self.kind.set(kind);
         self.results.dispatch(SearchEvent::Started);
         self.paused.set(false);
@@ -67,7 +67,7 @@ impl Search {
         self.checker.set(Some(Rc::new(checker)));
     }
 
-    pub fn start_random_walks(&self) {
+    pub(super) fn start_random_walks(&self) {
         *self.walk_seed.borrow_mut() += 1;
         let request = json!({ "walks": WALKS, "seed": *self.walk_seed.borrow() }).to_string();
         let job = Job { source: self.scenario.to_json(), question: Question::Check { request } };
@@ -75,16 +75,16 @@ impl Search {
     }
 
     /// Removes the results of the last search.
-    pub fn clear(&self) {
+    pub(super) fn clear(&self) {
         self.results.dispatch(SearchEvent::Started);
     }
 
-    pub fn stop(&self) {
+    pub(super) fn stop(&self) {
         self.checker.set(None);
         self.results.dispatch(SearchEvent::Stopped);
     }
 
-    pub fn toggle_pause(&self) {
+    pub(super) fn toggle_pause(&self) {
         if let Some(checker) = &*self.checker {
             checker.set_paused(!*self.paused);
         }

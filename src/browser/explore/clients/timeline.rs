@@ -162,7 +162,6 @@ fn incident_markers(layout: &Layout<'_>, incidents: &[Incident]) -> Html {
             let row = layout.view.rows.iter().position(|name| name == client);
             row.map(|row| retry_marker(layout.x(*at), layout.bar_top(row) + BAR_HEIGHT)).unwrap_or_default()
         }
-        _ => html! {},
     };
     incidents.iter().map(mark).collect()
 }

@@ -11,7 +11,7 @@ const CROSS_PATH: &str = "m-4-4l8 8m0-8l-8 8";
 const ARROWHEAD_PATH: &str = "m-8-4l8 4-8 4";
 
 /// Draws a vertical line for each node, a dot for each event and an arrow for each message.
-pub fn diagram_svg(opened: &Opened, diagram: &Diagram, events: &[usize], faulty_event: Option<usize>) -> Html {
+pub(super) fn diagram_svg(opened: &Opened, diagram: &Diagram, events: &[usize], faulty_event: Option<usize>) -> Html {
     let height = diagram.row * events.len() as f64;
     // The nodes' names are in a header above y = 0.
     let total_height = height + HEAD;

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// A log that is compared by pointer, so that Yew need not compare its contents.
-pub struct SharedLog(pub Rc<Opened>);
+pub(super) struct SharedLog(pub Rc<Opened>);
 
 impl PartialEq for SharedLog {
     fn eq(&self, other: &SharedLog) -> bool {
@@ -21,13 +21,13 @@ impl PartialEq for SharedLog {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct EventsProps {
+pub(super) struct EventsProps {
     pub opened: SharedLog,
 }
 
 /// Renders the filters and one page of the matching events.
 #[component]
-pub fn Events(EventsProps { opened: SharedLog(opened) }: &EventsProps) -> Html {
+pub(super) fn Events(EventsProps { opened: SharedLog(opened) }: &EventsProps) -> Html {
     let state = use_state(|| Selection::of(opened));
     let container = use_node_ref();
     let (width, _) = dom::use_size(&container);

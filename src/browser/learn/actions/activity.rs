@@ -36,7 +36,7 @@ use yew::prelude::*;
 
 /// Loads the lesson or challenge of a route, from the course or from the file opened in this tab, and returns a
 /// closure that opens it. `has_step_parameter` is whether the URL explicitly asks for a step.
-pub async fn load_activity(
+pub(crate) async fn load_activity(
     cx: &AppContext,
     route: &Route,
     has_step_parameter: bool,
@@ -106,7 +106,7 @@ async fn course_or_empty(cx: &AppContext) -> (Rc<Course>, ActionError) {
 }
 
 /// Restarts a challenge or the tasks of a lesson, keeping the hints already revealed.
-pub fn try_again(cx: &AppContext, activity: &Activity) {
+pub(crate) fn try_again(cx: &AppContext, activity: &Activity) {
     let restarted = reopen(cx, activity);
     set_activity(cx, restarted.with_help(Helped { watching: false, ..activity.helped() }));
 }
@@ -126,7 +126,7 @@ fn reopen(cx: &AppContext, activity: &Activity) -> Activity {
 }
 
 /// Shows the next hint, or plays the solution after the last one.
-pub fn reveal_next_help(cx: &AppContext, activity: &Activity) {
+pub(crate) fn reveal_next_help(cx: &AppContext, activity: &Activity) {
     let helped = activity.helped();
     if activity.offer() != Some(Offer::Solution) {
         let helped = Helped { hints: helped.hints + 1, ..helped };

@@ -38,14 +38,14 @@ use std::rc::Rc;
 const CHALLENGE_SPEED: usize = 6;
 
 /// Replaces the state of the attempt at the open challenge, and saves it for a reload or the back button.
-pub fn set_attempt(cx: &AppContext, attempt: Attempt) {
+pub(crate) fn set_attempt(cx: &AppContext, attempt: Attempt) {
     set_activity(cx, Activity::Challenge(attempt));
     record_moves(cx);
     save_to_history(cx);
 }
 
 /// Remembers the moves and the claim in the open challenge as the learner's, unless they are someone else's.
-pub fn record_moves(cx: &AppContext) {
+pub(crate) fn record_moves(cx: &AppContext) {
     if let Some(Activity::Challenge(attempt)) = cx.get::<ScreenState>().activity()
         && !attempt.is_foreign
         && !attempt.helped.watching
@@ -56,12 +56,12 @@ pub fn record_moves(cx: &AppContext) {
 }
 
 /// Goes to the beginning of a challenge. A personal one first asks for the student's ID.
-pub fn open_challenge(cx: &AppContext, challenge: Rc<Challenge>) {
+pub(crate) fn open_challenge(cx: &AppContext, challenge: Rc<Challenge>) {
     report_error(cx, visit_with(cx, || set_challenge(cx, challenge)));
 }
 
 /// Shows a challenge at its beginning, without adding a history entry.
-pub fn set_challenge(cx: &AppContext, challenge: Rc<Challenge>) -> Result<(), ActionError> {
+pub(crate) fn set_challenge(cx: &AppContext, challenge: Rc<Challenge>) -> Result<(), ActionError> {
     let Some(challenge) = prepare_instance(cx, challenge, address::student()) else { return Ok(()) };
     show_session(cx, challenge.open()?, Activity::challenge(challenge.clone()));
     apply_rules(cx, &challenge);
@@ -85,7 +85,7 @@ fn apply_rules(cx: &AppContext, challenge: &Rc<Challenge>) {
 
 /// Opens a challenge with the run of a link. If the link is damaged, the challenge begins again; if the run belongs
 /// to another scenario, it opens without the challenge.
-pub fn resume_challenge(cx: &AppContext, challenge: Rc<Challenge>, link: &str) -> Result<(), ActionError> {
+pub(crate) fn resume_challenge(cx: &AppContext, challenge: Rc<Challenge>, link: &str) -> Result<(), ActionError> {
     let recording = match link::decode(link) {
         Ok((recording, _)) => recording,
         Err(error) => {
@@ -126,17 +126,17 @@ fn resume_claim(attempt: &mut Attempt, link: &str) {
 }
 
 /// Returns whether a challenge has changed since the learner solved it.
-pub fn has_changed(challenge: &Challenge) -> bool {
+pub(crate) fn has_changed(challenge: &Challenge) -> bool {
     versions::has_changed(challenge)
 }
 
 /// Goes to the run with which the learner has solved a challenge before.
-pub fn open_solved(cx: &AppContext, challenge: Rc<Challenge>, link: &str) {
+pub(crate) fn open_solved(cx: &AppContext, challenge: Rc<Challenge>, link: &str) {
     report_error(cx, visit_with(cx, || resume_challenge(cx, challenge, link)));
 }
 
 /// Shows the verdict on a challenge.
-pub fn finish_challenge(cx: &AppContext, mut attempt: Attempt) {
+pub(crate) fn finish_challenge(cx: &AppContext, mut attempt: Attempt) {
     Playback::of(cx).pause();
     // On a phone, the learner has scrolled down to the hints.
     dom::scroll_to_top();
@@ -163,7 +163,7 @@ pub fn finish_challenge(cx: &AppContext, mut attempt: Attempt) {
 }
 
 /// Reports whether a challenge can still be won. If not, rewinds to the last event at which it could.
-pub fn back_to_last_chance(cx: &AppContext, attempt: &Attempt) {
+pub(crate) fn back_to_last_chance(cx: &AppContext, attempt: &Attempt) {
     let (recording, now) = Playback::of(cx).read(|session, _| (session.recording(), session.world().events()));
     let Some(event) = rescue::last_chance(&attempt.challenge, &recording) else { return };
     if event >= now.into() {
@@ -175,7 +175,7 @@ pub fn back_to_last_chance(cx: &AppContext, attempt: &Attempt) {
 }
 
 /// Opens a student's instance of a personal challenge.
-pub fn begin_as(cx: &AppContext, challenge: Rc<Challenge>, student: Student) {
+pub(crate) fn begin_as(cx: &AppContext, challenge: Rc<Challenge>, student: Student) {
     if let Some(instance) = prepare_instance(cx, challenge, Some(student)) {
         open_challenge(cx, instance);
     }
@@ -183,7 +183,7 @@ pub fn begin_as(cx: &AppContext, challenge: Rc<Challenge>, student: Student) {
 
 /// Records the student's claim that a challenge is impossible, without grading it. A handout has no solution, so
 /// only the lecturer's copy can grade the claim.
-pub fn claim_unjudged(cx: &AppContext, attempt: &Attempt) {
+pub(crate) fn claim_unjudged(cx: &AppContext, attempt: &Attempt) {
     Playback::of(cx).pause();
     // `solved` is the link to hand in. The stamp adds the claim and the challenge's version to it.
     let solved = run_link(cx).ok().map(|link| Stamp::of(&attempt.challenge).claim(&link));

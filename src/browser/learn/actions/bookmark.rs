@@ -22,7 +22,7 @@ fn storage_key(lesson: &Lesson) -> String {
 }
 
 /// Returns the step at which a lesson opens. `requested` is the step in the URL, if any.
-pub fn initial_step(lesson: &Lesson, requested: Option<usize>) -> usize {
+pub(super) fn initial_step(lesson: &Lesson, requested: Option<usize>) -> usize {
     let step = if address::in_element() {
         requested
     } else if address::embedded() {
@@ -35,7 +35,7 @@ pub fn initial_step(lesson: &Lesson, requested: Option<usize>) -> usize {
 }
 
 /// Saves `step` as the one at which the lesson reopens. `previous` is the step that the learner has come from.
-pub fn set(lesson: &Lesson, previous: Option<usize>, step: usize) {
+pub(super) fn set(lesson: &Lesson, previous: Option<usize>, step: usize) {
     if !address::embedded() {
         learner::update(|record| go_to(record, lesson, previous, step));
     } else if !address::in_element() {
@@ -44,7 +44,7 @@ pub fn set(lesson: &Lesson, previous: Option<usize>, step: usize) {
 }
 
 /// Clears the bookmark of a plain iframe, so that a finished lesson reopens at the embedded step.
-pub fn clear(lesson: &Lesson) {
+pub(super) fn clear(lesson: &Lesson) {
     if address::embedded() && !address::in_element() {
         storage::write_in_tab(&storage_key(lesson), "");
     }

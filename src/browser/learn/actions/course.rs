@@ -10,7 +10,7 @@ use crate::route::{Destination, Page};
 use std::rc::Rc;
 
 /// Loads the page's course. If the page has just opened on a course with a single item, opens that item.
-pub async fn enter_course(cx: &AppContext) {
+pub(crate) async fn enter_course(cx: &AppContext) {
     // The result, including any error, is stored in the state.
     let _ = load_course(cx).await;
     let state = cx.get::<ScreenState>();
@@ -26,7 +26,11 @@ pub async fn enter_course(cx: &AppContext) {
 }
 
 /// Makes a preview or a local file this tab's course, and navigates to `destination`.
-pub async fn show_course(cx: &AppContext, opened: OpenedCourse, destination: Destination) -> Result<(), ActionError> {
+pub(crate) async fn show_course(
+    cx: &AppContext,
+    opened: OpenedCourse,
+    destination: Destination,
+) -> Result<(), ActionError> {
     // The URL is empty, because this course does not come from a server.
     let course = courses::read(&opened.text, "").await?;
     courses::store_course(Some(opened));
@@ -36,7 +40,7 @@ pub async fn show_course(cx: &AppContext, opened: OpenedCourse, destination: Des
 }
 
 /// Closes the course opened by [`show_course`], so that the one in the URL applies again.
-pub fn close_course(cx: &AppContext) {
+pub(crate) fn close_course(cx: &AppContext) {
     courses::store_course(None);
     cx.update(|library: &mut CourseState| library.course = None);
 }

@@ -33,14 +33,14 @@ const DECK_KEY: &str = "deck";
 
 /// A direction in which to move through a deck.
 #[derive(Clone, Copy)]
-pub enum Direction {
+pub(crate) enum Direction {
     Back,
     Forward,
 }
 
 /// Plays to the run's next beat or the slide's next stop. After the last stop, goes to the next slide. Shows a
 /// notice if there is nowhere to go.
-pub fn next_beat(cx: &AppContext) {
+pub(crate) fn next_beat(cx: &AppContext) {
     let slide = current_slide(cx);
     let play = if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat };
     if let Some(planning) = plan_run(cx, play) {
@@ -80,7 +80,7 @@ fn conclude_narration(cx: &AppContext) -> String {
 }
 
 /// Goes to the previous beat, or to the end of the previous slide. Shows a notice if there is neither.
-pub fn previous_beat(cx: &AppContext) {
+pub(crate) fn previous_beat(cx: &AppContext) {
     if let Some(planning) = plan_run(cx, Player::previous_beat) {
         return defer(cx, planning, previous_beat);
     }
@@ -109,7 +109,7 @@ fn current_slide(cx: &AppContext) -> Option<SlideLocation> {
 }
 
 /// Returns the next or the previous slide. At either end of a deck, continues in the course's adjacent deck.
-pub fn adjacent_slide(
+pub(crate) fn adjacent_slide(
     library: &CourseState,
     location: &SlideLocation,
     direction: Direction,
@@ -141,30 +141,30 @@ fn show_slide_or_notify(cx: &AppContext, location: Option<SlideLocation>, messag
 }
 
 /// Navigates to a slide.
-pub fn show_slide(cx: &AppContext, location: SlideLocation) {
+pub(crate) fn show_slide(cx: &AppContext, location: SlideLocation) {
     report_error(cx, visit_with(cx, || open_slide(cx, location)));
 }
 
 /// Shows the first slide of a deck.
-pub fn open_deck(cx: &AppContext, deck: Rc<Deck>) {
+pub(crate) fn open_deck(cx: &AppContext, deck: Rc<Deck>) {
     show_slide(cx, SlideLocation { deck, slide: 0, entry: Entry::Beginning });
 }
 
 /// Stores the text of a deck from a local file, so that the deck survives a reload. Each tab keeps its own deck, and a
 /// new tab gets the latest one.
-pub fn store_deck(text: &str) {
+pub(crate) fn store_deck(text: &str) {
     storage::write_in_tab(DECK_KEY, text);
     storage::write(DECK_KEY, text);
 }
 
 /// Leaves the deck, and opens the current slide's run in the playground.
-pub fn leave_deck(cx: &AppContext) {
+pub(crate) fn leave_deck(cx: &AppContext) {
     navigate(cx, Route { run: shown_route(cx).ok().and_then(|route| route.run), ..Route::default() });
 }
 
 /// Loads the deck at `source`, or the stored one if `source` is empty, and returns a closure that opens `slide`.
 /// `link` encodes the state of the slide's run before a reload.
-pub async fn load_slide(
+pub(crate) async fn load_slide(
     cx: &AppContext,
     source: &str,
     slide: usize,
@@ -239,7 +239,7 @@ fn plan_slide(cx: &AppContext, location: &SlideLocation) -> Option<Planning> {
 }
 
 /// Returns whether a link is a run of the current scenario. The deck may have been edited since the link was made.
-pub fn matches_current_scenario(cx: &AppContext, link: &str) -> bool {
+pub(crate) fn matches_current_scenario(cx: &AppContext, link: &str) -> bool {
     // Encoding may omit parts of a scenario, so encode and decode the current one too before comparing.
     let scenario = |link: &str| link::decode(link).ok().map(|(recording, _)| recording.scenario);
     let current = run_link(cx).ok().and_then(|link| scenario(&link));

@@ -26,7 +26,7 @@ thread_local! {
 
 /// Returns the assignments that submissions can be marked against, in order of preference: opened files, drafts, then
 /// `others`. Handouts are moved to the end.
-pub fn markable_assignments(others: impl Iterator<Item = Rc<Challenge>>) -> Vec<Assignment> {
+pub(crate) fn markable_assignments(others: impl Iterator<Item = Rc<Challenge>>) -> Vec<Assignment> {
     let others = drafted_challenges()
         .chain(others)
         .filter(|challenge| !is_student_instance(challenge))
@@ -42,7 +42,7 @@ fn is_student_instance(challenge: &Challenge) -> bool {
     student_of(&challenge.scenario).is_some()
 }
 
-pub fn is_handout(assignment: &Assignment) -> bool {
+pub(crate) fn is_handout(assignment: &Assignment) -> bool {
     assignment.challenge().is_some_and(|challenge| challenge.handout)
 }
 
@@ -62,7 +62,11 @@ fn record_opened(assignment: Assignment) {
 
 /// Makes a challenge available for marking, and returns it as `student` plays it. If it is personal and the student
 /// is unknown, switches to the screen that asks for the ID and returns `None`.
-pub fn prepare_instance(cx: &AppContext, challenge: Rc<Challenge>, student: Option<Student>) -> Option<Rc<Challenge>> {
+pub(crate) fn prepare_instance(
+    cx: &AppContext,
+    challenge: Rc<Challenge>,
+    student: Option<Student>,
+) -> Option<Rc<Challenge>> {
     if is_student_instance(&challenge) {
         return Some(challenge);
     }
@@ -82,7 +86,7 @@ pub fn prepare_instance(cx: &AppContext, challenge: Rc<Challenge>, student: Opti
 }
 
 /// Asks for another ID for the current challenge or practice set. The back button returns to the current work.
-pub fn change_student(cx: &AppContext) {
+pub(crate) fn change_student(cx: &AppContext) {
     let screen = match &cx.get::<ScreenState>().screen {
         Screen::Sheet(sheet) => Screen::Sheet(Sheet::new(sheet.set.clone(), None)),
         Screen::Activity(Activity::Challenge(attempt)) => {
@@ -98,20 +102,20 @@ pub fn change_student(cx: &AppContext) {
 }
 
 /// Opens a student's questions from a practice set, with the answers that this browser has for the student.
-pub fn begin_sheet(cx: &AppContext, set: Rc<PracticeSet>, student: Student) {
+pub(crate) fn begin_sheet(cx: &AppContext, set: Rc<PracticeSet>, student: Student) {
     set_sheet(cx, Sheet::new(set, Some(student)));
     adopt_sheet(cx);
 }
 
 /// Saves the answers on the screen as the learner's own.
-pub fn adopt_sheet(cx: &AppContext) {
+pub(crate) fn adopt_sheet(cx: &AppContext) {
     let Some(sheet) = current_sheet(cx) else { return };
     cx.update(|learn: &mut LearnState| learn.is_sheet_foreign = false);
     fill_in(cx, sheet);
 }
 
 /// Shows the updated answers to a practice set and saves them in the URL. Stores them unless they are foreign.
-pub fn fill_in(cx: &AppContext, sheet: Sheet) {
+pub(crate) fn fill_in(cx: &AppContext, sheet: Sheet) {
     if !cx.get::<LearnState>().is_sheet_foreign {
         courses::store_sheet(&sheet);
     }
@@ -124,7 +128,7 @@ fn show_answers(cx: &AppContext, sheet: Sheet) {
 }
 
 /// Shows the stored answers, if the learner's own sheet is open and they were changed elsewhere.
-pub fn follow_stored_answers(cx: &AppContext) {
+pub(crate) fn follow_stored_answers(cx: &AppContext) {
     if let Screen::Sheet(shown) = &cx.get::<ScreenState>().screen
         && let Some(current) = current_sheet(cx)
         && current != *shown
@@ -135,7 +139,7 @@ pub fn follow_stored_answers(cx: &AppContext) {
 
 /// Returns the practice set on the screen, with all answers so far. The page may not have rendered the last one
 /// yet.
-pub fn current_sheet(cx: &AppContext) -> Option<Sheet> {
+pub(crate) fn current_sheet(cx: &AppContext) -> Option<Sheet> {
     let Screen::Sheet(mut sheet) = cx.get::<ScreenState>().screen.clone() else { return None };
     if !cx.get::<LearnState>().is_sheet_foreign
         && let Some(answers) = courses::stored_answers(&sheet)
@@ -158,7 +162,7 @@ fn set_sheet(cx: &AppContext, mut sheet: Sheet) {
 }
 
 /// Opens the file of a practice set. Returns `None` if `text` is not such a file.
-pub fn open_practice_set(cx: &AppContext, text: &str) -> Option<Result<(), ActionError>> {
+pub(crate) fn open_practice_set(cx: &AppContext, text: &str) -> Option<Result<(), ActionError>> {
     let json = json::parse(text.as_bytes()).ok().filter(PracticeSet::resembles)?;
     let set = match PracticeSet::read(&json) {
         Ok(set) => Rc::new(set),
@@ -170,13 +174,13 @@ pub fn open_practice_set(cx: &AppContext, text: &str) -> Option<Result<(), Actio
 }
 
 /// Opens a link to a practice set. Returns `None` if `text` is not such a link.
-pub fn open_sheet(cx: &AppContext, text: &str) -> Option<Result<(), ActionError>> {
+pub(crate) fn open_sheet(cx: &AppContext, text: &str) -> Option<Result<(), ActionError>> {
     let parsed = link::best(text).as_ref().and_then(Sheet::from_link)?;
     Some(parsed.map(|sheet| set_sheet(cx, sheet)).map_err(ActionError::from))
 }
 
 /// Fetches a practice set, and returns a closure that opens it.
-pub async fn load_practice_set(cx: &AppContext, file: &str) -> Result<OpenScreen, ActionError> {
+pub(crate) async fn load_practice_set(cx: &AppContext, file: &str) -> Result<OpenScreen, ActionError> {
     let cx = cx.clone();
     let text = courses::fetch(file).await?;
     let wrong_file_error = ActionError::NotAPracticeSet { file: file.to_owned() };
@@ -184,7 +188,7 @@ pub async fn load_practice_set(cx: &AppContext, file: &str) -> Result<OpenScreen
 }
 
 /// Reads a lecturer's file, and makes its challenges and practice sets available for marking.
-pub async fn open_for_marking(text: &str) -> Result<Source, ActionError> {
+pub(crate) async fn open_for_marking(text: &str) -> Result<Source, ActionError> {
     let source = courses::source(text).await?;
     source.assignments.iter().rev().cloned().for_each(record_opened);
     Ok(source)

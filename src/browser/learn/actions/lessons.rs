@@ -33,7 +33,11 @@ use serde_json::json;
 use std::rc::Rc;
 
 /// Shows a lesson at the requested step, or where the learner left off.
-pub fn begin_lesson(cx: &AppContext, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), ActionError> {
+pub(crate) fn begin_lesson(
+    cx: &AppContext,
+    lesson: Rc<Lesson>,
+    requested_step: Option<usize>,
+) -> Result<(), ActionError> {
     cx.update(|learn: &mut LearnState| learn.completed_lesson = None);
     let step = bookmark::initial_step(&lesson, requested_step);
     if let Some(planning) = plan_step(cx, &lesson, step) {
@@ -44,7 +48,7 @@ pub fn begin_lesson(cx: &AppContext, lesson: Rc<Lesson>, requested_step: Option<
 }
 
 /// Opens a lesson from a list, at the saved step or else at `default_step`.
-pub fn continue_lesson(cx: &AppContext, lesson: &Lesson, default_step: usize) {
+pub(crate) fn continue_lesson(cx: &AppContext, lesson: &Lesson, default_step: usize) {
     let step = learner::record().last_opened_page(lesson).unwrap_or(default_step);
     if !address::embedded() {
         record_arrival(cx, lesson, step);
@@ -53,7 +57,7 @@ pub fn continue_lesson(cx: &AppContext, lesson: &Lesson, default_step: usize) {
 }
 
 /// Goes to a step of a lesson, and saves it as the one at which the lesson reopens.
-pub fn open_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
+pub(crate) fn open_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
     record_arrival(cx, &lesson, step);
     visit_step(cx, lesson, step);
 }
@@ -86,7 +90,7 @@ fn plan_step(cx: &AppContext, lesson: &Rc<Lesson>, step: usize) -> Option<Planni
 }
 
 /// Shows a step of a lesson with its run. The run starts playing if the step has tasks.
-pub fn set_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) -> Result<(), ActionError> {
+pub(crate) fn set_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) -> Result<(), ActionError> {
     let activity = Activity::lesson(lesson.clone(), step);
     let is_next_step = cx
         .get::<ScreenState>()
@@ -119,7 +123,7 @@ pub fn set_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) -> Result<(), 
 }
 
 /// Goes to the next step, or to the list of lessons after the last one.
-pub fn next_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
+pub(crate) fn next_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) {
     // A quick click can arrive before `use_activity` has recorded the pass.
     record_pass(cx);
     record_reading(cx, &lesson, step);
@@ -146,7 +150,7 @@ fn page_after(cx: &AppContext, lesson: &Lesson, step: usize) -> Option<usize> {
 }
 
 /// Records the current lesson step as passed, if the learner has answered its question or done its tasks.
-pub fn record_pass(cx: &AppContext) {
+pub(crate) fn record_pass(cx: &AppContext) {
     let state = cx.get::<ScreenState>();
     if let Some(progress) = state.lesson()
         && passed_step(&state, &cx.get::<PlayState>().view.held).is_some()
@@ -182,7 +186,7 @@ fn pass_step(cx: &AppContext, lesson: &Lesson, step: usize) {
 }
 
 /// Records and announces that the learner has reached the end of a lesson, even if some steps were not passed.
-pub fn end_lesson(cx: &AppContext, lesson: &Lesson) {
+pub(crate) fn end_lesson(cx: &AppContext, lesson: &Lesson) {
     let done = learner::update(|record| end(record, lesson));
     bookmark::clear(lesson);
     let is_announced =
@@ -198,7 +202,7 @@ fn announce_result(lesson: &Lesson, done: bool) {
 }
 
 /// Answers the question of the lesson, or a part of it.
-pub fn give_answer(cx: &AppContext, answer: Answer) {
+pub(crate) fn give_answer(cx: &AppContext, answer: Answer) {
     cx.update(|state: &mut ScreenState| {
         if let Screen::Activity(Activity::Lesson(progress)) = &mut state.screen {
             progress.answer(answer);
@@ -213,7 +217,7 @@ pub fn give_answer(cx: &AppContext, answer: Answer) {
 }
 
 /// Answers the lesson's question with the command at `index` in the log of `node`.
-pub fn answer_with_command(cx: &AppContext, node: NodeId, index: u64) {
+pub(crate) fn answer_with_command(cx: &AppContext, node: NodeId, index: u64) {
     let value = Playback::of(cx).read(|session, _| {
         let world = session.world();
         Some(world.values().show(world.cluster().log_entry(node, index)?.command.value))
@@ -224,7 +228,7 @@ pub fn answer_with_command(cx: &AppContext, node: NodeId, index: u64) {
 }
 
 /// Answers the lesson's question with the current event, and seeks to the correct one.
-pub fn answer_with_current_event(cx: &AppContext, progress: &LessonProgress) {
+pub(crate) fn answer_with_current_event(cx: &AppContext, progress: &LessonProgress) {
     let Some((progress, correct_event)) = Playback::of(cx).read(|session, _| progress.pointed(session)) else {
         return;
     };
@@ -234,7 +238,7 @@ pub fn answer_with_current_event(cx: &AppContext, progress: &LessonProgress) {
 
 /// Shows the feedback on an answer, and the correct answer if it was wrong. `world` selects the state against which
 /// the answer was graded: `Session::world` is the one on screen, and `Session::head` the latest one simulated.
-pub fn show_feedback(cx: &AppContext, progress: LessonProgress, world: fn(&Session) -> &World) {
+pub(crate) fn show_feedback(cx: &AppContext, progress: LessonProgress, world: fn(&Session) -> &World) {
     let is_wrong = progress.feedback.as_ref().is_some_and(|reply| !reply.right);
     let question = if is_wrong { progress.question() } else { None };
     let right = Playback::of(cx).read(|session, _| RightAnswer::of(question?, world(session)));
@@ -244,7 +248,7 @@ pub fn show_feedback(cx: &AppContext, progress: LessonProgress, world: fn(&Sessi
 
 /// Returns the id of the open lesson and the index of its current step, if the learner has answered its question
 /// or done its tasks.
-pub fn passed_step(state: &ScreenState, tasks_done: &[bool]) -> Option<(String, usize)> {
+pub(crate) fn passed_step(state: &ScreenState, tasks_done: &[bool]) -> Option<(String, usize)> {
     let progress = state.lesson()?;
     let passes = match progress.exercise() {
         // A wrong prediction counts too, because its feedback has shown the answer.

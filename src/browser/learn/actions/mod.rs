@@ -1,14 +1,14 @@
 //! A learner's actions.
 
-pub mod activity;
-pub mod attempts;
+pub(crate) mod activity;
+pub(crate) mod attempts;
 mod bookmark;
-pub mod course;
-pub mod deck;
-pub mod homework;
-pub mod lessons;
+pub(crate) mod course;
+pub(crate) mod deck;
+pub(crate) mod homework;
+pub(crate) mod lessons;
 mod own_runs;
-pub mod position;
-pub mod practice;
-pub mod screen;
+pub(crate) mod position;
+pub(crate) mod practice;
+pub(crate) mod screen;
 mod versions;

@@ -27,7 +27,7 @@ fn fingerprint_of(challenge: &Challenge, recording: &Recording, is_claim: bool) 
 
 /// Records that the learner has made the moves in `recording` and, with `is_claim`, has then claimed that the goal is
 /// impossible.
-pub fn remember(challenge: &Challenge, recording: &Recording, is_claim: bool) {
+pub(super) fn remember(challenge: &Challenge, recording: &Recording, is_claim: bool) {
     if recording.interventions.is_empty() && !is_claim {
         return;
     }
@@ -40,7 +40,7 @@ pub fn remember(challenge: &Challenge, recording: &Recording, is_claim: bool) {
 }
 
 /// Returns whether the link `text`, which encodes `recording`, has a move or a claim that the learner has not made.
-pub fn is_foreign(challenge: &Challenge, recording: &Recording, text: &str) -> bool {
+pub(super) fn is_foreign(challenge: &Challenge, recording: &Recording, text: &str) -> bool {
     let is_claim = claims(text);
     if (recording.interventions.is_empty() && !is_claim) || is_saved_solution(challenge, text) {
         return false;
@@ -51,6 +51,6 @@ pub fn is_foreign(challenge: &Challenge, recording: &Recording, text: &str) -> b
 }
 
 /// Returns whether `text` is the link with which the learner last solved the challenge, in any layout.
-pub fn is_saved_solution(challenge: &Challenge, text: &str) -> bool {
+pub(super) fn is_saved_solution(challenge: &Challenge, text: &str) -> bool {
     learner::solved_link(challenge).is_some_and(|saved| Route::of_link(&saved).run == Route::of_link(text).run)
 }

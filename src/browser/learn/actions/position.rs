@@ -13,13 +13,13 @@ use consensus_presentation::player::Player;
 use consensus_simulation::scenario::Scenario;
 
 /// Opens the position editor with `text`. The back button returns to the current screen.
-pub fn edit_position(cx: &AppContext, text: String) {
+pub(crate) fn edit_position(cx: &AppContext, text: String) {
     navigate(cx, Page::position(text));
 }
 
 /// Opens a run that demonstrates the answer to a position, and shows any error as a notice. An iframe that is tied
 /// to one embedded item opens the run in a new tab.
-pub fn open_evidence(cx: &AppContext, scenario_json: &str, autoplay: Autoplay) {
+pub(crate) fn open_evidence(cx: &AppContext, scenario_json: &str, autoplay: Autoplay) {
     report_error(cx, try_open_evidence(cx, scenario_json, autoplay));
 }
 

@@ -14,7 +14,7 @@ use consensus_teaching::practice::{Kind, Question};
 
 /// Opens the question for `seed`, or a random one. Remembers the lesson step it was opened from, to link back to
 /// it.
-pub fn open_practice(cx: &AppContext, kind: &'static Kind, seed: Option<u64>) {
+pub(crate) fn open_practice(cx: &AppContext, kind: &'static Kind, seed: Option<u64>) {
     let state = cx.get::<ScreenState>();
     let lesson = match &state.screen {
         Screen::Practice(drill) => drill.lesson.clone(),
@@ -25,7 +25,7 @@ pub fn open_practice(cx: &AppContext, kind: &'static Kind, seed: Option<u64>) {
 }
 
 /// Opens the question with the kind and seed from a URL. If either is invalid, shows the list of kinds and fails.
-pub fn open_named_practice(cx: &AppContext, id: &str, seed: Option<&str>) -> Result<(), ActionError> {
+pub(crate) fn open_named_practice(cx: &AppContext, id: &str, seed: Option<&str>) -> Result<(), ActionError> {
     set_screen(cx, Screen::Page(Page::Practice));
     let kind = Kind::find(id).ok_or_else(|| ActionError::UnknownPracticeKind { id: id.to_owned() })?;
     let parse_seed = |text: &str| text.parse().map_err(|_| ActionError::InvalidSeed { text: text.to_owned() });
@@ -35,13 +35,13 @@ pub fn open_named_practice(cx: &AppContext, id: &str, seed: Option<&str>) -> Res
 }
 
 /// Sets or clears the answer to the question on the screen, and saves it for a reload or the back button.
-pub fn set_answer(cx: &AppContext, answer: Option<PracticeAnswer>) {
+pub(crate) fn set_answer(cx: &AppContext, answer: Option<PracticeAnswer>) {
     cx.update(|learn: &mut LearnState| learn.practice_answer = answer);
     save_to_history(cx);
 }
 
 /// Opens a question's run just after the event that it asks about, in the view that explains the answer.
-pub fn watch_question(cx: &AppContext, question: &Question) {
+pub(crate) fn watch_question(cx: &AppContext, question: &Question) {
     let Some(Ok(link)) = question.run.as_ref().map(link::try_encode) else { return };
     let layout = match question {
         Question { explanation: Some(explanation), .. } => {

@@ -9,7 +9,7 @@ use consensus_engine::session::Session;
 use consensus_teaching::learning::help::Helped;
 
 /// Replaces the state of the open lesson or challenge. Does nothing on other screens.
-pub fn set_activity(cx: &AppContext, activity: Activity) {
+pub(crate) fn set_activity(cx: &AppContext, activity: Activity) {
     cx.update(|state: &mut ScreenState| {
         if let Screen::Activity(current) = &mut state.screen {
             *current = activity;
@@ -18,7 +18,7 @@ pub fn set_activity(cx: &AppContext, activity: Activity) {
 }
 
 /// Shows a lesson or a challenge, and makes the player watch for the conditions that complete it.
-pub fn show_activity(cx: &AppContext, activity: Activity) {
+pub(crate) fn show_activity(cx: &AppContext, activity: Activity) {
     Playback::of(cx).change(|player| player.watch(activity.awaited()));
     let destination = Screen::Activity(activity.clone()).destination();
     let helped = activity.helped();
@@ -34,7 +34,7 @@ pub fn show_activity(cx: &AppContext, activity: Activity) {
 }
 
 /// Shows the run of a session in a lesson or a challenge.
-pub fn show_session(cx: &AppContext, session: Session, activity: Activity) {
+pub(crate) fn show_session(cx: &AppContext, session: Session, activity: Activity) {
     Playback::of(cx).change(|player| player.take(session));
     show_run_on(cx, Screen::Run);
     show_activity(cx, activity);

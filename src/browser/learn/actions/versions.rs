@@ -13,7 +13,7 @@ fn storage_key(challenge: &Challenge) -> String {
 }
 
 /// Records the current version as solved. Keeps earlier ones, because two courses may use the same challenge id.
-pub fn record_solved(challenge: &Challenge) {
+pub(super) fn record_solved(challenge: &Challenge) {
     let solved = storage::read(&storage_key(challenge)).unwrap_or_default();
     let version = Stamp::of(challenge).version;
     if !solved.contains(&version) {
@@ -22,13 +22,13 @@ pub fn record_solved(challenge: &Challenge) {
 }
 
 /// Returns whether the learner has solved some version of the challenge, but not this one.
-pub fn has_changed(challenge: &Challenge) -> bool {
+pub(super) fn has_changed(challenge: &Challenge) -> bool {
     storage::read(&storage_key(challenge)).is_some_and(|solved| !solved.contains(&Stamp::of(challenge).version))
 }
 
 /// Returns whether the learner's solution was for another version. Earlier releases stored no version, so the saved
 /// solution is also graded again.
-pub fn is_outdated(challenge: &Challenge) -> bool {
+pub(super) fn is_outdated(challenge: &Challenge) -> bool {
     if !learner::record().has_challenge(&challenge.id) {
         return false;
     }
@@ -41,12 +41,12 @@ fn fails_grading(challenge: &Challenge, text: &str) -> bool {
 }
 
 /// Returns whether the link in `text` was submitted for this version of the challenge.
-pub fn is_for_this_version(challenge: &Challenge, text: &str) -> bool {
+pub(super) fn is_for_this_version(challenge: &Challenge, text: &str) -> bool {
     link::best(text).as_ref().and_then(Stamp::read).is_some_and(|stamp| stamp.version == Stamp::of(challenge).version)
 }
 
 /// Returns whether the link in `text` was submitted for another version of the challenge.
-pub fn is_for_other_version(challenge: &Challenge, text: &str) -> bool {
+pub(super) fn is_for_other_version(challenge: &Challenge, text: &str) -> bool {
     let stamp = link::best(text).as_ref().and_then(Stamp::read);
     stamp.is_some_and(|stamp| stamp.version != Stamp::of(challenge).version)
 }

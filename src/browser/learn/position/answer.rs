@@ -53,14 +53,14 @@ pub fn use_answer(position: Option<&Position>) -> (Option<Rc<Answer>>, bool) {
 }
 
 /// Renders findings. Hovering over a finding, or focusing it, highlights the cells that it refers to.
-pub struct Findings {
+pub(super) struct Findings {
     pub cx: AppContext,
     pub highlight: UseStateSetter<Vec<Cell>>,
 }
 
 impl Findings {
     /// Renders the main findings, followed by collapsible details.
-    pub fn render_all(&self, answer: &Answer) -> Html {
+    pub(super) fn render_all(&self, answer: &Answer) -> Html {
         let item = |finding: &Finding| html! { <li>{ self.render_finding(finding) }</li> };
         let list = |findings: &[Finding]| findings.iter().map(item).collect::<Html>();
         let detail = |Detail { title, findings }: &Detail| {
@@ -75,7 +75,7 @@ impl Findings {
     }
 
     /// Renders one finding. If a run proves it, part of the text is a button that opens that run.
-    pub fn render_finding(&self, Finding { text, cells, proof }: &Finding) -> Html {
+    pub(super) fn render_finding(&self, Finding { text, cells, proof }: &Finding) -> Html {
         let parts = proof.as_ref().and_then(|proof| Some((text.split_once(&proof.words)?, proof)));
         // A finding without a button must be focusable itself, so that keyboard users can highlight its cells.
         let tabindex = (parts.is_none() && !cells.is_empty()).then_some("0");
@@ -107,14 +107,14 @@ impl Findings {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct StoryboardProps {
+pub(super) struct StoryboardProps {
     pub position: Position,
     pub answer: Rc<Answer>,
 }
 
 /// Renders the snapshots of the run that reaches the position.
 #[component]
-pub fn Storyboard(StoryboardProps { position, answer }: &StoryboardProps) -> Html {
+pub(super) fn Storyboard(StoryboardProps { position, answer }: &StoryboardProps) -> Html {
     let panels = answer.witness.as_ref().map_or(&[][..], |run| &run.panels);
     let panel = |(index, panel): (usize, &Panel)| {
         html! {

@@ -18,7 +18,7 @@ const MAX_LONG_COLUMNS: usize = 11;
 
 /// The results of analysing the position that are shown on the board.
 #[derive(Default)]
-pub struct Annotations<'a> {
+pub(super) struct Annotations<'a> {
     /// The cells that make the position impossible.
     pub at_fault: &'a [Cell],
     /// The log entries that can still be lost.
@@ -64,7 +64,7 @@ impl Annotations<'_> {
 }
 
 /// Renders the board, which is read-only if `editing` is `None`.
-pub fn board(position: &Position, annotations: &Annotations<'_>, editing: Option<&Editing>) -> Html {
+pub(super) fn board(position: &Position, annotations: &Annotations<'_>, editing: Option<&Editing>) -> Html {
     let headings = board::headings(position);
     let class = classes!(
         "position-board",

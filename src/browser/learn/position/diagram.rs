@@ -11,7 +11,7 @@ use yew::prelude::*;
 const ENLARGE_BELOW_WIDTH: f64 = 480.0;
 
 #[derive(PartialEq, Properties)]
-pub struct BroadcastDiagramProps {
+pub(super) struct BroadcastDiagramProps {
     pub diagram: Diagram,
     pub answer: Option<Rc<Answer>>,
     /// The events of the finding that the user hovers over.
@@ -21,7 +21,7 @@ pub struct BroadcastDiagramProps {
 /// Renders the diagram and a toggle for its vector clocks. While the answer is hidden there is no toggle, because the
 /// clocks would give the answer away.
 #[component]
-pub fn BroadcastDiagram(BroadcastDiagramProps { diagram, answer, highlighted }: &BroadcastDiagramProps) -> Html {
+pub(super) fn BroadcastDiagram(BroadcastDiagramProps { diagram, answer, highlighted }: &BroadcastDiagramProps) -> Html {
     let clocks_enabled = use_state(|| false);
     let shows_clocks = *clocks_enabled && answer.is_some();
     let picture = diagram::draw(diagram, answer.as_deref(), shows_clocks);

@@ -17,7 +17,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the dialog that `overlay` names, or nothing if it is not a position dialog.
-pub fn dialog(overlay: &Overlay, position: &Position, answer: Answer, text: &str) -> Html {
+pub(super) fn dialog(overlay: &Overlay, position: &Position, answer: Answer, text: &str) -> Html {
     let position = position.clone();
     let answer = Rc::new(answer);
     match overlay {

@@ -23,7 +23,7 @@ thread_local! {
 
 /// What gets the focus after the next render.
 #[derive(Clone, Copy)]
-pub enum Focus {
+pub(super) enum Focus {
     Selection,
     Choices,
     Text,
@@ -31,7 +31,7 @@ pub enum Focus {
 
 /// A handle with a snapshot of the editor for rendering, and methods that change the live editor.
 #[derive(Clone)]
-pub struct Editing {
+pub(super) struct Editing {
     pub snapshot: Rc<Editor>,
     cx: AppContext,
     rerender: UseForceUpdateHandle,
@@ -40,7 +40,7 @@ pub struct Editing {
 
 impl Editing {
     /// Changes the editor. The focus moves if `change` returns a target for it.
-    pub fn change(&self, change: impl FnOnce(&mut Editor) -> Option<Focus>) {
+    pub(super) fn change(&self, change: impl FnOnce(&mut Editor) -> Option<Focus>) {
         if let Some(focus) = EDITOR.with_borrow_mut(change) {
             self.focus.replace(Some(focus));
         }
@@ -49,7 +49,7 @@ impl Editing {
     }
 
     /// Returns a listener that changes the editor, and leaves the focus alone.
-    pub fn on<E: 'static>(&self, change: impl Fn(&mut Editor, E) + 'static) -> Callback<E> {
+    pub(super) fn on<E: 'static>(&self, change: impl Fn(&mut Editor, E) + 'static) -> Callback<E> {
         self.on_focusing(move |editor, event| {
             change(editor, event);
             None
@@ -57,14 +57,17 @@ impl Editing {
     }
 
     /// Returns a listener that calls [`Editing::change`].
-    pub fn on_focusing<E: 'static>(&self, change: impl Fn(&mut Editor, E) -> Option<Focus> + 'static) -> Callback<E> {
+    pub(super) fn on_focusing<E: 'static>(
+        &self,
+        change: impl Fn(&mut Editor, E) -> Option<Focus> + 'static,
+    ) -> Callback<E> {
         let editing = self.clone();
         Callback::from(move |event| editing.change(|editor| change(editor, event)))
     }
 }
 
 /// Returns the DOM ID of the button for a node or a cell.
-pub fn button_id(spot: Spot) -> String {
+pub(super) fn button_id(spot: Spot) -> String {
     format!("spot-{}-{}", spot.row, spot.column.map_or(0, |column| column + 1))
 }
 

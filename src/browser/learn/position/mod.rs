@@ -33,7 +33,7 @@ use yew::prelude::*;
 const ANNOUNCE_DEBOUNCE_MS: u32 = 700;
 
 /// Renders the screen. `text` initialises the editor once per navigation; after that, the editor updates it.
-pub fn screen(state: &ScreenState, text: Option<&str>, is_question: bool) -> Html {
+pub(crate) fn screen(state: &ScreenState, text: Option<&str>, is_question: bool) -> Html {
     let screen = html! {
         <Screen key={state.visit} text={text.map(str::to_owned)} {is_question} overlay={state.overlay.clone()} />
     };

@@ -8,7 +8,7 @@ use consensus_position::words;
 use yew::prelude::*;
 
 /// Renders the text area. An invisible copy of the text underneath sets its height and highlights the error.
-pub fn field(editing: &Editing) -> Html {
+pub(super) fn field(editing: &Editing) -> Html {
     let draft = editing.snapshot.draft();
     let editor = &editing.snapshot;
     let [before, invalid_text, after] = draft.around_mistake();

@@ -4,7 +4,7 @@ use consensus_teaching::practice::{Cell, Row, Table, words};
 use yew::prelude::*;
 
 /// Renders the table. If no column has a heading, it is a timeline, and `axis_label` spans all columns.
-pub fn table(Table { counts: axis_label, columns, rows }: &Table) -> Html {
+pub(crate) fn table(Table { counts: axis_label, columns, rows }: &Table) -> Html {
     let row = |row: &Row| {
         // A row lists only its occupied cells, so fill the gaps with empty ones.
         let mut cells = Vec::new();

@@ -10,7 +10,7 @@ use consensus_teaching::{deck, outline};
 
 /// The reason why a course, a slide deck or a file of the site could not be loaded.
 #[derive(Clone, Debug, thiserror::Error)]
-pub enum LoadError {
+pub(crate) enum LoadError {
     /// The server returned an error status, or the download was interrupted.
     #[error("{address} could not be loaded.")]
     BadResponse { address: String },

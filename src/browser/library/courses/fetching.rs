@@ -20,7 +20,7 @@ const HTTP_CLIENT_ERRORS: std::ops::Range<u16> = 400..500;
 
 /// The folder against which a collection's file names are resolved.
 #[derive(Clone, Copy)]
-pub enum Folder<'a> {
+pub(super) enum Folder<'a> {
     /// The folder of a lecturer's collection on the server, including the trailing `/`.
     Own(&'a str),
     /// The folder of the shipped lessons. Also used for a collection that has no URL.
@@ -57,7 +57,7 @@ impl Folder<'_> {
 }
 
 /// The results of fetching the files that a collection refers to.
-pub struct Fetched {
+pub(super) struct Fetched {
     files: Files,
     /// Each path that could not be fetched, with its error.
     failures: Vec<(String, LoadError)>,
@@ -65,7 +65,7 @@ pub struct Fetched {
 
 impl Fetched {
     /// Fetches all files of a collection concurrently. Each round tries the next location of those still missing.
-    pub async fn for_collection(collection: &Value, folder: Folder<'_>) -> Result<Fetched, LoadError> {
+    pub(super) async fn for_collection(collection: &Value, folder: Folder<'_>) -> Result<Fetched, LoadError> {
         let mut fetched = Fetched { files: Files::new(folder.is_shipped()), failures: Vec::new() };
         loop {
             let missing = fetched.files.wanted(collection);
@@ -109,7 +109,10 @@ impl Fetched {
 
     /// Calls `reader` with a lookup function for the fetched files. If it fails because a file could not be fetched,
     /// returns the fetch error instead of the reader's.
-    pub fn read<T, E: Into<LoadError>>(&self, reader: impl FnOnce(Find<'_>) -> Result<T, E>) -> Result<T, LoadError> {
+    pub(super) fn read<T, E: Into<LoadError>>(
+        &self,
+        reader: impl FnOnce(Find<'_>) -> Result<T, E>,
+    ) -> Result<T, LoadError> {
         // The reader tries each location of a name in turn, so a miss matters only if no hit follows it. Track the
         // first miss since the last hit: that is the preferred location of the file that was not found.
         let first_miss = RefCell::new(None::<String>);
@@ -130,7 +133,7 @@ impl Fetched {
 }
 
 /// Replaces the file names in a collection with the files' contents, and returns the names of the shipped files.
-pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, LoadError> {
+pub(super) async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, LoadError> {
     let fetched = Fetched::for_collection(file, folder).await?;
     let names = collection::names(file);
     fetched.read(|find| collection::gather(file, shipped, find))?;
@@ -140,17 +143,17 @@ pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> R
 }
 
 /// Percent-encodes a path, keeping its slashes.
-pub fn escape(path: &str) -> String {
+pub(super) fn escape(path: &str) -> String {
     String::from(js_sys::encode_uri_component(path)).replace("%2F", "/")
 }
 
 /// Loads the text of a file.
-pub async fn fetch(address: &str) -> Result<String, LoadError> {
+pub(crate) async fn fetch(address: &str) -> Result<String, LoadError> {
     text(address, files::file(address)).await
 }
 
 /// Awaits `request` and returns the response body. `address` is used only in error messages.
-pub async fn text(address: &str, request: Promise) -> Result<String, LoadError> {
+pub(super) async fn text(address: &str, request: Promise) -> Result<String, LoadError> {
     let response = JsFuture::from(request).await.map_err(JavaScriptError::new)?;
     read_body(address, response.unchecked_into()).await
 }
@@ -168,7 +171,7 @@ async fn read_body(address: &str, response: Response) -> Result<String, LoadErro
 }
 
 /// Fetches a file and discards it, so that the browser caches it for offline use.
-pub async fn prefetch(address: &str) {
+pub(super) async fn prefetch(address: &str) {
     if let Ok(response) = JsFuture::from(files::file(address)).await
         && let Ok(content) = response.unchecked_into::<Response>().array_buffer()
     {

@@ -29,12 +29,12 @@ pub(super) fn register_site_items(course: &Course) {
 }
 
 /// Returns whether this lesson is on the site, so that a link to it works for other people.
-pub fn site_has_lesson(lesson: &Lesson) -> bool {
+pub(crate) fn site_has_lesson(lesson: &Lesson) -> bool {
     ON_SITE.with_borrow(|site| site.contains(&(Part::Lesson, lesson.id.clone(), lesson.title.clone())))
 }
 
 /// Returns whether this challenge is on the site. Students' copies and personalised variants of it also match.
-pub fn site_has_challenge(challenge: &Challenge) -> bool {
+pub(crate) fn site_has_challenge(challenge: &Challenge) -> bool {
     ON_SITE.with_borrow(|site| site.contains(&(Part::Challenge, challenge.id.clone(), challenge.title.clone())))
 }
 
@@ -44,7 +44,7 @@ fn is_bundled_copy(course: &Course, id: &str) -> bool {
 }
 
 /// Reloads the shipped course with the site owner's edits. Returns `course` if it is a lecturer's or if loading fails.
-pub async fn with_site_edits(course: Rc<Course>) -> Rc<Course> {
+pub(crate) async fn with_site_edits(course: Rc<Course>) -> Rc<Course> {
     if is_custom() {
         return course;
     }
@@ -55,7 +55,7 @@ pub async fn with_site_edits(course: Rc<Course>) -> Rc<Course> {
 
 /// Loads one lesson without the rest of the course. Returns `None` unless the page shows the shipped course and that
 /// course lists `id`.
-pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
+pub(crate) async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
     if is_custom() {
         return None;
     }
@@ -69,7 +69,7 @@ pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
 }
 
 /// Looks for a lesson in the course, then in the file opened in this tab, then among the shipped lessons.
-pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>, LoadError> {
+pub(crate) async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>, LoadError> {
     let load_file = || load_shipped_item("lessons", id, Lesson::from_json);
     let listed = course.all_lessons().find(|lesson| lesson.id == id).cloned();
     Ok(match (listed, stored_file()) {
@@ -88,7 +88,7 @@ pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>
 }
 
 /// Looks for a challenge in the course, then in the file opened in this tab.
-pub async fn find_challenge(course: &Course, id: &str) -> Result<Option<Rc<Challenge>>, LoadError> {
+pub(crate) async fn find_challenge(course: &Course, id: &str) -> Result<Option<Rc<Challenge>>, LoadError> {
     let listed = course.all_challenges().find(|challenge| challenge.id == id).cloned();
     Ok(match (listed, stored_file()) {
         (Some(listed), _) if is_bundled_copy(course, id) => {

@@ -18,20 +18,20 @@ const OPENED_FILE_KEY: &str = "opened";
 
 /// Saves the file of a lesson or a challenge. Does nothing in an iframe, because all iframes of a tab share the
 /// storage.
-pub fn store_file(text: &str) {
+pub(crate) fn store_file(text: &str) {
     if !address::embedded() {
         storage::write_in_tab(OPENED_FILE_KEY, text);
     }
 }
 
 /// Returns the file last saved by [`store_file`].
-pub fn stored_file() -> Option<Document> {
+pub(crate) fn stored_file() -> Option<Document> {
     Document::from_json(&storage::read_in_tab(OPENED_FILE_KEY)?).ok()
 }
 
 /// A course from a local file or an editor preview, which the tab shows instead of the course in its URL.
 #[derive(Serialize, Deserialize)]
-pub struct OpenedCourse {
+pub(crate) struct OpenedCourse {
     /// The course's JSON.
     pub text: String,
     /// The draft being previewed, or `None` for a local file.
@@ -56,14 +56,14 @@ fn read_course_from_storage() -> Option<Rc<OpenedCourse>> {
 }
 
 /// Saves the course opened in this tab, or clears it for `None`.
-pub fn store_course(course: Option<OpenedCourse>) {
+pub(crate) fn store_course(course: Option<OpenedCourse>) {
     storage::write_in_tab(&course_key(), &serde_json::to_string(&course).unwrap_or_default());
     COURSE.set(course.map(Rc::new));
     store::refresh_scope();
 }
 
 /// Returns the course last saved by [`store_course`].
-pub fn stored_course() -> Option<Rc<OpenedCourse>> {
+pub(crate) fn stored_course() -> Option<Rc<OpenedCourse>> {
     COURSE.with_borrow(Clone::clone)
 }
 
@@ -85,7 +85,7 @@ fn read_sheet(key: &str) -> Option<Sheet> {
 }
 
 /// Saves a student's answers. Does nothing in an iframe, whose host decides whether an attempt continues.
-pub fn store_sheet(sheet: &Sheet) {
+pub(crate) fn store_sheet(sheet: &Sheet) {
     if address::embedded() {
         return;
     }
@@ -99,7 +99,7 @@ pub fn store_sheet(sheet: &Sheet) {
 }
 
 /// Returns the saved answers to the questions of `sheet`, or `None` if its student has none or the page is an iframe.
-pub fn stored_answers(sheet: &Sheet) -> Option<Vec<Option<u64>>> {
+pub(crate) fn stored_answers(sheet: &Sheet) -> Option<Vec<Option<u64>>> {
     if address::embedded() {
         return None;
     }
@@ -110,7 +110,7 @@ pub fn stored_answers(sheet: &Sheet) -> Option<Vec<Option<u64>>> {
 }
 
 /// Returns the saved sheet of the student in the URL, or else of the one who last worked on the set. It may be empty.
-pub fn stored_sheet(set: &Rc<PracticeSet>) -> Sheet {
+pub(crate) fn stored_sheet(set: &Rc<PracticeSet>) -> Sheet {
     let latest_student = || read_sheet(&latest_sheet_key(set))?.student;
     let mut sheet = Sheet::new(set.clone(), address::student().or_else(latest_student));
     let Some(answers) = stored_answers(&sheet) else { return Sheet::new(set.clone(), None) };

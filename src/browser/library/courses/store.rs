@@ -39,7 +39,7 @@ pub(super) fn refresh_scope() {
 }
 
 /// Returns `key` scoped to the current course. The built-in course uses `key` unchanged.
-pub fn scoped_key(key: &str) -> String {
+pub(crate) fn scoped_key(key: &str) -> String {
     SCOPE.with_borrow(|scope| match scope {
         Some(scope) => format!("{key} in {scope}"),
         None => key.to_owned(),
@@ -48,11 +48,11 @@ pub fn scoped_key(key: &str) -> String {
 
 /// Reads the current course's value for `key`. Falls back to the unscoped key, which earlier releases used for all
 /// courses.
-pub fn read(key: &str) -> Option<String> {
+pub(crate) fn read(key: &str) -> Option<String> {
     storage::read(&scoped_key(key)).or_else(|| storage::read(key))
 }
 
 /// Writes the current course's value for `key`.
-pub fn write(key: &str, text: &str) {
+pub(crate) fn write(key: &str, text: &str) {
     storage::write(&scoped_key(key), text);
 }

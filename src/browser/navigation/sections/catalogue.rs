@@ -37,7 +37,7 @@ impl Feature {
 }
 
 /// Returns all features, grouped by section.
-pub fn features() -> Vec<Feature> {
+pub(crate) fn features() -> Vec<Feature> {
     let sections = [play_features(), learn_features(), explore_features(), build_features(), teach_features()];
     sections.into_iter().flatten().collect()
 }

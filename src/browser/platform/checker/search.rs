@@ -19,7 +19,7 @@ use consensus_simulation::scenario::{Recording, RecordingError, Scenario, Scenar
 use std::rc::Rc;
 
 /// A search that can be run incrementally.
-pub trait Search {
+pub(super) trait Search {
     /// Examines up to `budget` more states; returns whether there is more to do.
     fn run(&mut self, budget: u32) -> bool;
     /// Returns the intermediate result, given the time spent so far.
@@ -36,7 +36,7 @@ pub trait Search {
 
 /// The reason why the search for a job could not start.
 #[derive(Debug, thiserror::Error)]
-pub enum JobError {
+pub(super) enum JobError {
     #[error(transparent)]
     Input(#[from] InputError),
     #[error(transparent)]
@@ -56,7 +56,7 @@ pub enum JobError {
 }
 
 /// Creates the search that answers a job's question.
-pub fn for_job(job: &Job) -> Result<Box<dyn Search>, JobError> {
+pub(super) fn for_job(job: &Job) -> Result<Box<dyn Search>, JobError> {
     let recording = || parse_recording(&job.source);
     Ok(match &job.question {
         Question::Check { request } => match request::walks(request)? {

@@ -18,7 +18,7 @@ const MIN_CLOCK_CHECKS: f64 = 4.0;
 const MAX_CLOCK_CHECKS: f64 = 16.0;
 
 /// A handle to a time-sliced search. Dropping it cancels the search.
-pub struct Slices(Rc<RefCell<SearchState>>);
+pub(super) struct Slices(Rc<RefCell<SearchState>>);
 
 struct SearchState {
     job: Job,
@@ -37,7 +37,7 @@ struct SearchState {
 
 impl Slices {
     /// Starts a search whose slices take about `slice_ms`. Each slice ends with an update.
-    pub fn start(job: Job, slice_ms: f64, on_update: Callback<Update>) -> Slices {
+    pub(super) fn start(job: Job, slice_ms: f64, on_update: Callback<Update>) -> Slices {
         let state = Rc::new(RefCell::new(SearchState {
             job,
             search: None,
@@ -53,7 +53,7 @@ impl Slices {
     }
 
     /// Pauses or resumes the search.
-    pub fn set_paused(&self, paused: bool) {
+    pub(super) fn set_paused(&self, paused: bool) {
         let complete = self.0.borrow().complete;
         let scheduled = self.0.borrow().next_slice.is_some();
         if paused {

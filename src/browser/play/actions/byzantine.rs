@@ -12,7 +12,7 @@ use consensus_simulation::scenario::Recording;
 use consensus_views::setup::byzantine::{self, NoLeaderError};
 
 /// Makes the leader Byzantine from the current event on, and plays.
-pub fn make_leader_byzantine(cx: &AppContext) {
+pub(crate) fn make_leader_byzantine(cx: &AppContext) {
     if let Some(planning) = plan_run(cx, |player| byzantine::with_byzantine_leader(player.session())) {
         return defer(cx, planning, make_leader_byzantine);
     }
@@ -21,7 +21,7 @@ pub fn make_leader_byzantine(cx: &AppContext) {
 
 /// Rewinds to where the nodes became Byzantine, and plays with `audience` receiving the second twin's messages.
 /// `None` makes all nodes honest again.
-pub fn set_twin_audience(cx: &AppContext, audience: Option<NodeSet>) {
+pub(crate) fn set_twin_audience(cx: &AppContext, audience: Option<NodeSet>) {
     if let Some(planning) = plan_run(cx, move |player| byzantine::with_audience(player.session(), audience)) {
         return defer(cx, planning, move |cx| set_twin_audience(cx, audience));
     }

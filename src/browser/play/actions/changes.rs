@@ -17,14 +17,14 @@ use std::rc::Rc;
 use std::time::Duration;
 
 /// Undoes the last change to the run.
-pub fn undo_change(cx: &AppContext) {
+pub(crate) fn undo_change(cx: &AppContext) {
     Playback::of(cx).change(Player::undo);
     // Some changes, such as making a node Byzantine, replace the scenario, so undoing them does too.
     show_revision(cx);
 }
 
 /// Replaces the run by the replay that `open` begins, and stays on the screen. A long replay continues between frames.
-pub fn replay(cx: &AppContext, open: impl FnOnce(&mut Player) -> Result<(), StartError>) {
+pub(crate) fn replay(cx: &AppContext, open: impl FnOnce(&mut Player) -> Result<(), StartError>) {
     let was_replaying = Playback::of(cx).query(changes::is_replaying);
     if let Err(error) = Playback::of(cx).change(open) {
         return show_error(cx, error);
@@ -47,7 +47,7 @@ pub fn replay(cx: &AppContext, open: impl FnOnce(&mut Player) -> Result<(), Star
 }
 
 /// Goes to before `event`. If that is a crash, takes it out of the run, so that playing on does not repeat it.
-pub fn go_back(cx: &AppContext, event: u32) {
+pub(crate) fn go_back(cx: &AppContext, event: u32) {
     match Playback::of(cx).change(|player| changes::take_back_crash(player, event)) {
         Ok(true) => show_revision(cx),
         Ok(false) => Playback::of(cx).seek(event),
@@ -56,7 +56,7 @@ pub fn go_back(cx: &AppContext, event: u32) {
 }
 
 /// Turns a dial of the Network panel. A new delay shows only as time passes, so it resumes playback.
-pub fn turn_dial(cx: &AppContext, turn: Turn) {
+pub(crate) fn turn_dial(cx: &AppContext, turn: Turn) {
     replay(cx, |player| begin_turn(player, turn));
     if matches!(turn, Turn::Delay(_)) {
         resume_playback(cx);
@@ -64,7 +64,7 @@ pub fn turn_dial(cx: &AppContext, turn: Turn) {
 }
 
 /// Shows the run that has replaced the earlier one in the player.
-pub fn show_revision(cx: &AppContext) {
+pub(crate) fn show_revision(cx: &AppContext) {
     let scenario = Rc::new(Playback::of(cx).scenario());
     cx.update(|play: &mut PlayState| play.scenario = scenario);
     cx.update(|state: &mut ScreenState| {
@@ -74,7 +74,7 @@ pub fn show_revision(cx: &AppContext) {
 }
 
 /// Starts the run again without its faults.
-pub fn start_again(cx: &AppContext) {
+pub(crate) fn start_again(cx: &AppContext) {
     if let Some(planning) = plan_run(cx, changes::start_again) {
         return defer(cx, planning, start_again);
     }
@@ -83,7 +83,7 @@ pub fn start_again(cx: &AppContext) {
 
 /// Applies `change` to the current scenario and starts the result without faults. Shows a notice if the user's
 /// faults cannot be replayed in the new run.
-pub fn start_changed(cx: &AppContext, change: impl FnOnce(&Scenario) -> Scenario + Clone + 'static) {
+pub(crate) fn start_changed(cx: &AppContext, change: impl FnOnce(&Scenario) -> Scenario + Clone + 'static) {
     let copy = change.clone();
     if let Some(planning) = plan_run(cx, move |player| changes::start_changed(player, copy.clone())) {
         return defer(cx, planning, move |cx| start_changed(cx, change.clone()));
@@ -99,7 +99,7 @@ pub fn start_changed(cx: &AppContext, change: impl FnOnce(&Scenario) -> Scenario
 }
 
 /// Starts the run again with the faults of the previous one.
-pub fn replay_faults(cx: &AppContext) {
+pub(crate) fn replay_faults(cx: &AppContext) {
     if let Some(planning) = plan_run(cx, changes::replay_faults) {
         return defer(cx, planning, replay_faults);
     }

@@ -17,7 +17,7 @@ use consensus_views::state::origin::is_javascript;
 use std::mem::discriminant;
 
 /// Applies a layout from a URL, ignoring the parts that are invalid for the current run.
-pub fn apply_layout(cx: &AppContext, requested: Layout) {
+pub(crate) fn apply_layout(cx: &AppContext, requested: Layout) {
     let state = cx.get::<ScreenState>();
     if !state.has_run() || requested == Layout::default() {
         return;
@@ -79,14 +79,14 @@ fn open_dialog(cx: &AppContext, dialog: Dialog) {
 }
 
 /// Pauses the run and opens the *Share* dialog.
-pub fn open_share(cx: &AppContext) {
+pub(crate) fn open_share(cx: &AppContext) {
     let playing = Playback::of(cx).playing();
     Playback::of(cx).pause();
     open_overlay(cx, Overlay::Share(playing));
 }
 
 /// Opens the details panel beside the stage, or closes it for `None`.
-pub fn set_details(cx: &AppContext, details: Option<Details>) {
+pub(crate) fn set_details(cx: &AppContext, details: Option<Details>) {
     cx.update(|state: &mut ScreenState| {
         state.layout.set_details(details);
         state.overlay = None;
@@ -98,13 +98,13 @@ pub fn set_details(cx: &AppContext, details: Option<Details>) {
 }
 
 /// Opens or closes the Network panel.
-pub fn show_network(cx: &AppContext, is_open: bool) {
+pub(crate) fn show_network(cx: &AppContext, is_open: bool) {
     set_details(cx, None);
     cx.update(|state: &mut ScreenState| state.layout.network = is_open);
 }
 
 /// Switches to another view of the run without adding a history entry.
-pub fn set_pane(cx: &AppContext, pane: Pane) {
+pub(crate) fn set_pane(cx: &AppContext, pane: Pane) {
     cx.update(|state: &mut ScreenState| {
         state.layout.pane = pane;
         state.layout.explained = None;
@@ -122,7 +122,7 @@ pub fn set_pane(cx: &AppContext, pane: Pane) {
 }
 
 /// Shows only what `node` knows, or the whole cluster for `None`.
-pub fn see_as(cx: &AppContext, node: Option<NodeId>) {
+pub(crate) fn see_as(cx: &AppContext, node: Option<NodeId>) {
     cx.update(|state: &mut ScreenState| {
         state.layout.perspective = node;
         state.layout.set_details(None);
@@ -130,12 +130,12 @@ pub fn see_as(cx: &AppContext, node: Option<NodeId>) {
 }
 
 /// Selects the tool to apply to the next clicked node, or deselects it for `None`.
-pub fn select_tool(cx: &AppContext, tool: Option<Tool>) {
+pub(crate) fn select_tool(cx: &AppContext, tool: Option<Tool>) {
     cx.update(|state: &mut ScreenState| state.tool = tool);
 }
 
 /// Opens the space–time diagram at an event and explains it.
-pub fn explain_event(cx: &AppContext, event: u32) {
+pub(crate) fn explain_event(cx: &AppContext, event: u32) {
     Playback::of(cx).pause();
     show_pane(cx, Pane::Diagram);
     cx.update(|state: &mut ScreenState| {
@@ -145,12 +145,12 @@ pub fn explain_event(cx: &AppContext, event: u32) {
 }
 
 /// Turns the Details switch on or off.
-pub fn show_everything(cx: &AppContext, is_on: bool) {
+pub(crate) fn show_everything(cx: &AppContext, is_on: bool) {
     cx.update(|state: &mut ScreenState| state.layout.is_detailed = is_on);
 }
 
 /// Switches to another view of the run. The back button returns to the previous view.
-pub fn show_pane(cx: &AppContext, pane: Pane) {
+pub(crate) fn show_pane(cx: &AppContext, pane: Pane) {
     let state = cx.get::<ScreenState>();
     let is_other_pane = discriminant(&pane) != discriminant(&state.layout.pane);
     let adds_history_entry = is_other_pane && state.screen.has_history_of_panes();

@@ -15,13 +15,13 @@ use yewdux::use_store_value;
 
 /// The store of the pop-up.
 #[derive(Clone, Default)]
-pub struct OpenMenu(pub Option<Opened>);
+pub(crate) struct OpenMenu(pub Option<Opened>);
 
 store!(OpenMenu, OpenMenu::default());
 
 /// An open menu.
 #[derive(Clone, PartialEq)]
-pub struct Opened {
+pub(crate) struct Opened {
     pub target: Target,
     /// What was clicked, in the coordinates of the window.
     pub anchor: Rect,
@@ -33,7 +33,7 @@ pub struct Opened {
 }
 
 /// Pauses the run, and opens the menu of `target` beside `anchor`.
-pub fn open(cx: &AppContext, target: Target, anchor: Rect) {
+pub(crate) fn open(cx: &AppContext, target: Target, anchor: Rect) {
     close(cx);
     let playback = Playback::of(cx);
     let opener = document().active_element();
@@ -44,7 +44,7 @@ pub fn open(cx: &AppContext, target: Target, anchor: Rect) {
 }
 
 /// Opens the menu of `target` beside the button that was clicked.
-pub fn open_at_button(cx: &AppContext, target: Target, event: &MouseEvent) {
+pub(crate) fn open_at_button(cx: &AppContext, target: Target, event: &MouseEvent) {
     let Some(button) = closest(event, "button") else { return };
     let bounds = button.get_bounding_client_rect();
     // Safari does not focus a button that is clicked.
@@ -53,7 +53,7 @@ pub fn open_at_button(cx: &AppContext, target: Target, event: &MouseEvent) {
 }
 
 /// Closes the menu, and lets the run play on if it was playing.
-pub fn close(cx: &AppContext) {
+pub(crate) fn close(cx: &AppContext) {
     let Some(opened) = cx.get::<OpenMenu>().0.clone() else { return };
     cx.update(|menu: &mut OpenMenu| menu.0 = None);
     if opened.was_playing && opened.visit == cx.get::<ScreenState>().visit {

@@ -1,9 +1,9 @@
 //! The actions that start, change and show a run.
 
-pub mod byzantine;
-pub mod changes;
-pub mod layout;
-pub mod menu;
-pub mod planning;
-pub mod run;
-pub mod screens;
+pub(crate) mod byzantine;
+pub(crate) mod changes;
+pub(crate) mod layout;
+pub(crate) mod menu;
+pub(crate) mod planning;
+pub(crate) mod run;
+pub(crate) mod screens;

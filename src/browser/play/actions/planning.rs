@@ -19,12 +19,12 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const CANCELLED: &str = "You have cancelled the opening of this run. Reload the page to try again.";
 
 /// Returns the planning that `dry_run` needs in the current run, if any. `dry_run` gets a copy of the player.
-pub fn plan_run<T>(cx: &AppContext, dry_run: impl Fn(&mut Player) -> T + 'static) -> Option<Planning> {
+pub(crate) fn plan_run<T>(cx: &AppContext, dry_run: impl Fn(&mut Player) -> T + 'static) -> Option<Planning> {
     plan_for(cx, &Playback::of(cx).scenario(), dry_run)
 }
 
 /// Works like [`plan_run`], for an operation that opens a run of `scenario`.
-pub fn plan_for<T>(
+pub(crate) fn plan_for<T>(
     cx: &AppContext,
     scenario: &Scenario,
     dry_run: impl Fn(&mut Player) -> T + 'static,
@@ -37,7 +37,7 @@ pub fn plan_for<T>(
 }
 
 /// Returns the planning that is needed to open a link or a scenario file, and then to call `dry_run`.
-pub fn plan_link(cx: &AppContext, text: &str, dry_run: impl Fn(&mut Player) + 'static) -> Option<Planning> {
+pub(crate) fn plan_link(cx: &AppContext, text: &str, dry_run: impl Fn(&mut Player) + 'static) -> Option<Planning> {
     // A program must not run before the user has agreed.
     if program::peek(text).is_some() {
         return None;
@@ -52,7 +52,7 @@ pub fn plan_link(cx: &AppContext, text: &str, dry_run: impl Fn(&mut Player) + 's
 
 /// Pauses the run, shows the progress of `planning`, and then calls `action`. The action is dropped if the user
 /// cancels it, plays or moves the run, or opens another screen.
-pub fn defer(cx: &AppContext, planning: Planning, action: impl Fn(&AppContext) + 'static) {
+pub(crate) fn defer(cx: &AppContext, planning: Planning, action: impl Fn(&AppContext) + 'static) {
     Playback::of(cx).pause();
     Playback::of(cx).publish();
     let resume = cx.on_with(Rc::new(action), |cx, action| {
@@ -64,7 +64,7 @@ pub fn defer(cx: &AppContext, planning: Planning, action: impl Fn(&AppContext) +
 }
 
 /// Applies `change` to the player as soon as its events are planned, and passes the result to `then`.
-pub fn change_when_planned<T>(
+pub(crate) fn change_when_planned<T>(
     cx: &AppContext,
     change: impl Fn(&mut Player) -> T + Clone + 'static,
     then: impl Fn(&AppContext, T) + 'static,
@@ -77,7 +77,7 @@ pub fn change_when_planned<T>(
     }
 }
 
-pub fn cancel_planning(cx: &AppContext) {
+pub(crate) fn cancel_planning(cx: &AppContext) {
     cx.update(|play: &mut PlayState| play.deferred = None);
     cx.update(|state: &mut ScreenState| {
         if let Screen::Loading(_, error) = &mut state.screen {
@@ -87,7 +87,7 @@ pub fn cancel_planning(cx: &AppContext) {
 }
 
 /// Waits for the deferred action, if there is one. Returns false if it was dropped.
-pub async fn finish_planning(cx: &AppContext) -> bool {
+pub(crate) async fn finish_planning(cx: &AppContext) -> bool {
     let Some(deferred) = cx.get::<PlayState>().deferred.clone() else { return true };
     while cx.get::<PlayState>().deferred.as_ref().is_some_and(|current| current.job == deferred.job) {
         yew::platform::time::sleep(POLL_INTERVAL).await;

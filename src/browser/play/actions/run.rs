@@ -29,17 +29,17 @@ use consensus_views::{labels, setup};
 const NO_EFFECT: &str = "That has no effect at this moment.";
 
 /// Executes one step of the scenario script language at the cursor. Shows a notice if it has no effect.
-pub fn perform(cx: &AppContext, verb: Verb) {
+pub(crate) fn perform(cx: &AppContext, verb: Verb) {
     intervene(cx, scenario::Action::Step(verb));
 }
 
 /// Executes an intervention at the cursor. Shows a notice if it has no effect.
-pub fn intervene(cx: &AppContext, action: scenario::Action) {
+pub(crate) fn intervene(cx: &AppContext, action: scenario::Action) {
     intervene_together(cx, &[action]);
 }
 
 /// Executes interventions at the cursor as one undo step. Shows a notice if they are forbidden or have no effect.
-pub fn intervene_together(cx: &AppContext, steps: &[scenario::Action]) {
+pub(crate) fn intervene_together(cx: &AppContext, steps: &[scenario::Action]) {
     let outcome = Playback::of(cx).change(|player| act_together(player, steps));
     let has_changed = outcome == Outcome::Changed;
     report_outcome(cx, outcome);
@@ -56,7 +56,7 @@ pub fn intervene_together(cx: &AppContext, steps: &[scenario::Action]) {
 }
 
 /// Shows why a change was not made, or else clears the notice.
-pub fn report_outcome(cx: &AppContext, outcome: Outcome) {
+pub(crate) fn report_outcome(cx: &AppContext, outcome: Outcome) {
     match outcome {
         Outcome::Changed => set_notice(cx, None),
         Outcome::NoEffect => report_no_effect(cx),
@@ -84,7 +84,7 @@ fn report_no_effect(cx: &AppContext) {
 }
 
 /// Carries out the action that the headline suggests.
-pub fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
+pub(crate) fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
     match suggestion {
         Try::Act(steps) => intervene_together(cx, steps),
         // These actions apply at `event`, so rewind if playback has already passed it.
@@ -139,7 +139,7 @@ fn break_rule(cx: &AppContext, variant: &'static str, event: u32) {
 }
 
 /// Uses the selected tool on a node.
-pub fn apply_tool(cx: &AppContext, tool: Tool, node: NodeId) {
+pub(crate) fn apply_tool(cx: &AppContext, tool: Tool, node: NodeId) {
     select_tool(cx, None);
     let verb = match tool {
         Tool::Pick => return (cx.get::<RunHandlers>().pick_node)(cx, node),
@@ -157,7 +157,11 @@ pub fn apply_tool(cx: &AppContext, tool: Tool, node: NodeId) {
 }
 
 /// Sends a typed command to `node`, or to the default node.
-pub fn send_command(cx: &AppContext, typed: &str, node: Option<NodeId>) -> Result<(), command::input::CommandError> {
+pub(crate) fn send_command(
+    cx: &AppContext,
+    typed: &str,
+    node: Option<NodeId>,
+) -> Result<(), command::input::CommandError> {
     let playback = Playback::of(cx);
     let proposal = playback.query(|player| take_over::proposal(player, typed, node))?;
     menu::close(cx);
@@ -172,7 +176,7 @@ pub fn send_command(cx: &AppContext, typed: &str, node: Option<NodeId>) -> Resul
 }
 
 /// Plays the steps that broke a protocol again, on the correct one.
-pub fn restore_rule(cx: &AppContext) {
+pub(crate) fn restore_rule(cx: &AppContext) {
     let recording = Playback::of(cx).read(|session, _| session.recording());
     // A violation caused by faults outside the protocol's fault model needs a different hint.
     let exceeds_fault_bound = Playback::of(cx).read(|session, _| session.world().too_many_byzantine().is_some());

@@ -21,7 +21,7 @@ use consensus_views::state::origin::is_javascript;
 use std::rc::Rc;
 
 /// Starts a run in the playground.
-pub fn start_in_playground(cx: &AppContext, scenario: &Scenario) -> Result<(), ActionError> {
+pub(crate) fn start_in_playground(cx: &AppContext, scenario: &Scenario) -> Result<(), ActionError> {
     Playback::of(cx).change(|player| player.start(scenario))?;
     show_run_on(cx, Screen::Run);
     if !address::embedded() {
@@ -33,7 +33,7 @@ pub fn start_in_playground(cx: &AppContext, scenario: &Scenario) -> Result<(), A
 }
 
 /// Saves the playground's run if it is on screen, so that *Play* can return to it.
-pub fn suspend_run(cx: &AppContext) {
+pub(crate) fn suspend_run(cx: &AppContext) {
     if matches!(cx.get::<ScreenState>().screen, Screen::Run) {
         let recording = Some(Rc::new(Playback::of(cx).read(|session, _| session.recording())));
         let link = Playback::of(cx).query(Player::link).ok();
@@ -43,13 +43,13 @@ pub fn suspend_run(cx: &AppContext) {
 }
 
 /// Returns whether a link leads back to the playground's own run from another screen.
-pub fn leads_to_suspended_run(cx: &AppContext, link: &str) -> bool {
+pub(crate) fn leads_to_suspended_run(cx: &AppContext, link: &str) -> bool {
     let state = cx.get::<ScreenState>();
     !matches!(state.screen, Screen::Run) && cx.get::<PlayState>().suspended.link.as_deref() == Some(link)
 }
 
 /// Returns to the playground's suspended run, or to the default run if that cannot be restored.
-pub fn resume_suspended_run(cx: &AppContext) {
+pub(crate) fn resume_suspended_run(cx: &AppContext) {
     let SuspendedRun { recording, playing, replaced, .. } = cx.get::<PlayState>().suspended.clone();
     // Reopening loses the run's branches, so do it only if the player has had another run since.
     if replaced {
@@ -66,7 +66,7 @@ pub fn resume_suspended_run(cx: &AppContext) {
 }
 
 /// Opens a link or a scenario file in the playground, as soon as its run is planned.
-pub fn open_link_when_planned(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+pub(crate) fn open_link_when_planned(cx: &AppContext, text: &str) -> Result<(), ActionError> {
     let Some(planning) = plan_link(cx, text, |_| {}) else { return open_link(cx, text, Screen::Run) };
     let text = text.to_owned();
     defer(cx, planning, move |cx| report_error(cx, open_link(cx, &text, Screen::Run)));
@@ -74,7 +74,7 @@ pub fn open_link_when_planned(cx: &AppContext, text: &str) -> Result<(), ActionE
 }
 
 /// Opens a link or a scenario file that carries no program, or one that the user has agreed to run.
-pub fn open_trusted_link(cx: &AppContext, text: &str, screen: Screen) -> Result<(), ActionError> {
+pub(crate) fn open_trusted_link(cx: &AppContext, text: &str, screen: Screen) -> Result<(), ActionError> {
     let warning = open_recording(cx, text)?;
     show_run_on(cx, screen);
     set_notice(cx, warning.map(|warning| Notice::Warning(warning.to_string())));
@@ -95,12 +95,12 @@ fn open_recording(cx: &AppContext, text: &str) -> Result<Option<link::Notice>, A
 }
 
 /// Shows the run that was just loaded into the player, staying on the current screen if that can show it.
-pub fn show_run(cx: &AppContext) {
+pub(crate) fn show_run(cx: &AppContext) {
     show_run_on(cx, cx.get::<ScreenState>().screen.clone());
 }
 
 /// Shows the player's run. A JavaScript protocol opens in the workbench.
-pub fn show_run_on(cx: &AppContext, screen: Screen) {
+pub(crate) fn show_run_on(cx: &AppContext, screen: Screen) {
     let scenario = Rc::new(Playback::of(cx).scenario());
     // An iframe shows the run of a JavaScript protocol without the editor.
     let needs_workbench = is_javascript(scenario.protocol) && !address::embedded();
@@ -127,7 +127,7 @@ pub fn show_run_on(cx: &AppContext, screen: Screen) {
 
 /// Calls `open` to switch screens, and updates the history so that the back button returns to the current screen in
 /// its current state.
-pub fn visit_with(cx: &AppContext, open: impl FnOnce() -> Result<(), ActionError>) -> Result<(), ActionError> {
+pub(crate) fn visit_with(cx: &AppContext, open: impl FnOnce() -> Result<(), ActionError>) -> Result<(), ActionError> {
     let previous = current_route(cx);
     save_to_history(cx);
     suspend_run(cx);
@@ -138,7 +138,7 @@ pub fn visit_with(cx: &AppContext, open: impl FnOnce() -> Result<(), ActionError
 }
 
 /// Goes to a screen without a run.
-pub fn visit_screen(cx: &AppContext, screen: Screen) {
+pub(crate) fn visit_screen(cx: &AppContext, screen: Screen) {
     let _ = visit_with(cx, || {
         set_screen(cx, screen);
         Ok(())
@@ -146,24 +146,24 @@ pub fn visit_screen(cx: &AppContext, screen: Screen) {
 }
 
 /// Pauses the run and switches to `screen`, without changing the history.
-pub fn set_screen(cx: &AppContext, screen: Screen) {
+pub(crate) fn set_screen(cx: &AppContext, screen: Screen) {
     Playback::of(cx).pause();
     open_screen(cx, screen);
 }
 
 /// Returns the link to the run at this moment, with the user's perspective.
-pub fn run_link(cx: &AppContext) -> Result<String, RecordingError> {
+pub(crate) fn run_link(cx: &AppContext) -> Result<String, RecordingError> {
     Playback::of(cx).query(|player| link_of(player, cx.get::<ScreenState>().layout))
 }
 
 /// Returns the link to the moment that `player` shows. Of `layout`, it keeps only what affects the stage.
-pub fn link_of(player: &Player, layout: Layout) -> Result<String, RecordingError> {
+pub(crate) fn link_of(player: &Player, layout: Layout) -> Result<String, RecordingError> {
     let layout = Layout { perspective: layout.perspective, is_detailed: layout.is_detailed, ..Layout::default() };
     Ok(Route { run: Some(player.link()?), layout, ..Route::default() }.fragment())
 }
 
 /// Plays the run, unless the user prefers reduced motion.
-pub fn resume_playback(cx: &AppContext) {
+pub(crate) fn resume_playback(cx: &AppContext) {
     if !dom::reduced_motion() {
         Playback::of(cx).play();
     }
@@ -171,13 +171,13 @@ pub fn resume_playback(cx: &AppContext) {
 
 /// Whether a run starts playing as soon as it opens.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Autoplay {
+pub(crate) enum Autoplay {
     On,
     Off,
 }
 
 /// Starts a run of `scenario`. On error, the current run is kept.
-pub fn start_scenario(cx: &AppContext, scenario: Scenario) -> Result<(), ActionError> {
+pub(crate) fn start_scenario(cx: &AppContext, scenario: Scenario) -> Result<(), ActionError> {
     let copy = scenario.clone();
     if let Some(planning) = plan_for(cx, &scenario, move |player| player.start(&copy)) {
         defer(cx, planning, move |cx| start_or_report(cx, scenario.clone()));
@@ -187,7 +187,7 @@ pub fn start_scenario(cx: &AppContext, scenario: Scenario) -> Result<(), ActionE
 }
 
 /// Starts a scenario from the settings dialog, and offers to replay the faults of the current run in it.
-pub fn start_edited(cx: &AppContext, scenario: Scenario) -> Result<(), ActionError> {
+pub(crate) fn start_edited(cx: &AppContext, scenario: Scenario) -> Result<(), ActionError> {
     // The FLP scheduler must plan its run first, and has no faults to replay.
     if scenario.network.scheduler == Scheduler::Adversary {
         return start_scenario(cx, scenario);
@@ -196,7 +196,7 @@ pub fn start_edited(cx: &AppContext, scenario: Scenario) -> Result<(), ActionErr
 }
 
 /// Calls `start` to load a new run into the player, then shows and plays that run.
-pub fn start_with(
+pub(crate) fn start_with(
     cx: &AppContext,
     start: impl FnOnce(&mut Player) -> Result<(), StartError>,
 ) -> Result<(), ActionError> {
@@ -212,12 +212,12 @@ pub fn start_with(
 }
 
 /// Starts a run of `scenario`, and shows any error as a notice.
-pub fn start_or_report(cx: &AppContext, scenario: Scenario) {
+pub(crate) fn start_or_report(cx: &AppContext, scenario: Scenario) {
     report_error(cx, start_scenario(cx, scenario));
 }
 
 /// Opens a scenario file or a file that contains a link. On error, the screen is unchanged.
-pub fn open_run_file(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+pub(crate) fn open_run_file(cx: &AppContext, text: &str) -> Result<(), ActionError> {
     if link::in_file(text) || program::peek(text).is_some() {
         return visit_with(cx, || open_link_when_planned(cx, text));
     }

@@ -13,7 +13,7 @@ const NORMAL_WEIGHT: u32 = 400;
 const BOLD_WEIGHT: u32 = 650;
 
 /// Paints shapes from back to front.
-pub fn paint(surface: &Surface, palette: &Palette, shapes: &[Shape]) {
+pub(super) fn paint(surface: &Surface, palette: &Palette, shapes: &[Shape]) {
     surface.ctx.set_text_baseline("middle");
     for batch in shapes.chunk_by(|a, b| a.style == b.style) {
         paint_batch(surface, palette, batch, batch[0].style);

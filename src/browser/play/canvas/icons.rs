@@ -51,7 +51,7 @@ const ARROW_WIDTH_RATIO: f64 = 0.9;
 const FONT_WEIGHT: u32 = 650;
 
 /// Returns the line colour of a message. `client_colour` is the colour index of the command that it carries, if any.
-pub fn colour(palette: &Palette, glyph: Glyph, client_colour: Option<u8>) -> &str {
+pub(super) fn colour(palette: &Palette, glyph: Glyph, client_colour: Option<u8>) -> &str {
     match glyph {
         Glyph::Ask | Glyph::Yes => &palette.vote,
         Glyph::No => &palette.no,
@@ -61,7 +61,7 @@ pub fn colour(palette: &Palette, glyph: Glyph, client_colour: Option<u8>) -> &st
 }
 
 /// Paints all marks in three layers: selection outlines, messages drawn as bare arrowheads, and then icons.
-pub fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
+pub(super) fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
     let ctx = &surface.ctx;
     for mark in marks.iter().filter(|mark| mark.selected) {
         rounded_rect(surface, mark.area.grown(SELECTION_PADDING), SELECTION_RADIUS);
@@ -244,13 +244,13 @@ fn paint_text(surface: &Surface, palette: &Palette, text: &str, centre: Point, s
 }
 
 /// Adds an arrowhead to the path.
-pub fn arrowhead(surface: &Surface, tip: Point, direction: Point, length: f64) {
+pub(super) fn arrowhead(surface: &Surface, tip: Point, direction: Point, length: f64) {
     let back = Point { x: -direction.x, y: -direction.y };
     surface.trace(&Path::arrowhead(tip, back, length, ARROW_WIDTH_RATIO * length));
 }
 
 /// Paints a cross with the current line width.
-pub fn cross(surface: &Surface, centre: Point, arm: f64, colour: &str) {
+pub(super) fn cross(surface: &Surface, centre: Point, arm: f64, colour: &str) {
     stroke(surface, &Path::cross(centre, arm), colour);
 }
 

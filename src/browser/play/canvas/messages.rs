@@ -37,7 +37,7 @@ const ARROWHEAD_LENGTH: f64 = 5.5;
 
 /// The data that the painter passes to the stage component, which renders it as DOM elements.
 #[derive(Clone, Default, PartialEq)]
-pub struct Report {
+pub(crate) struct Report {
     pub inboxes: Inboxes,
     /// The captions for the groups of messages in flight.
     pub waves: WaveLabels,
@@ -47,7 +47,7 @@ pub struct Report {
 }
 
 /// The painter of the messages in flight.
-pub struct MessagePainter {
+pub(crate) struct MessagePainter {
     surface: Surface,
     shared: Rc<Shared>,
     /// Called in each frame that updates the components, and on each repaint while paused.
@@ -58,7 +58,7 @@ pub struct MessagePainter {
 }
 
 impl MessagePainter {
-    pub fn new(surface: Surface, shared: Rc<Shared>, on_report: Callback<Report>) -> MessagePainter {
+    pub(crate) fn new(surface: Surface, shared: Rc<Shared>, on_report: Callback<Report>) -> MessagePainter {
         MessagePainter { surface, shared, on_report, waves: WaveLines::default(), receiver: None }
     }
 }

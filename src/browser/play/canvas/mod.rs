@@ -8,10 +8,10 @@ mod shared;
 mod spacetime;
 mod surface;
 
-pub use messages::{MessagePainter, Report};
-pub use shared::{Press, Shared};
-pub use spacetime::{INITIAL_WIDTH_US, LEFT, STEP, SpaceTime, TOP, Viewport};
-pub use surface::Surface;
+pub(super) use messages::{MessagePainter, Report};
+pub(super) use shared::{Press, Shared};
+pub(super) use spacetime::{INITIAL_WIDTH_US, LEFT, STEP, SpaceTime, TOP, Viewport};
+pub(super) use surface::Surface;
 
 use crate::browser::platform::dom;
 use consensus_presentation::player::scene;
@@ -20,7 +20,7 @@ use consensus_views::colour::COLOURS;
 use gloo::utils::{body, document, window};
 
 /// The input for painting one frame: the state of the run, and the colours to use.
-pub struct Scene<'a> {
+pub(crate) struct Scene<'a> {
     pub run: scene::Scene<'a>,
     /// The playback and narration state.
     pub narration: FrameState<'a>,
@@ -38,14 +38,14 @@ impl<'a> std::ops::Deref for Scene<'a> {
 }
 
 /// A painter with a canvas of its own.
-pub trait Paint {
+pub(crate) trait Paint {
     /// Repaints the canvas for one frame.
     fn paint(&mut self, scene: &Scene<'_>);
 }
 
 /// The colours of the style sheet. All strings are empty until they are loaded.
 #[derive(Clone, Debug, Default)]
-pub struct Palette {
+pub(crate) struct Palette {
     /// The background.
     pub paper: String,
     /// Normal text.
@@ -72,7 +72,7 @@ struct ClientColours {
 
 impl Palette {
     /// Reads the colours from the style sheet, unless they are loaded.
-    pub fn load(&mut self) {
+    pub(crate) fn load(&mut self) {
         if !self.ink.is_empty() {
             return;
         }
@@ -106,7 +106,7 @@ impl Palette {
     }
 
     /// Returns the light fill colour for a client's colour index, or the background colour for `None`.
-    pub fn client_fill(&self, index: Option<u8>) -> &str {
+    pub(crate) fn client_fill(&self, index: Option<u8>) -> &str {
         match self.client(index) {
             Some(colours) => &colours.fill,
             None => &self.paper,
@@ -114,7 +114,7 @@ impl Palette {
     }
 
     /// Returns the darker line colour for a client's colour index, or a neutral colour for `None`.
-    pub fn client_line(&self, index: Option<u8>) -> &str {
+    pub(crate) fn client_line(&self, index: Option<u8>) -> &str {
         match self.client(index) {
             Some(colours) => &colours.line,
             None => &self.soft,

@@ -65,7 +65,7 @@ fn stroke(surface: &Surface, Stroke { colour, width, opacity }: Stroke<'_>, line
 }
 
 /// Paints the lanes, their bars, the senders' dots of a column and the bars between twins.
-pub fn paint_links(surface: &Surface, palette: &Palette, flow: &Flow, unit: f64) {
+pub(super) fn paint_links(surface: &Surface, palette: &Palette, flow: &Flow, unit: f64) {
     let soft = |width: f64, opacity: f64| Stroke { colour: &palette.soft, width: width * unit, opacity };
     let alarm = |width: f64, opacity: f64| Stroke { colour: &palette.no, width: width * unit, opacity };
     let ends = |lane: &Lane| [lane.arc.at(0.0), lane.arc.at(lane.cut_at.unwrap_or(1.0))];
@@ -116,14 +116,14 @@ pub fn paint_links(surface: &Surface, palette: &Palette, flow: &Flow, unit: f64)
 }
 
 /// Paints a broad band behind both lanes of the link between two nodes.
-pub fn highlight_link(surface: &Surface, palette: &Palette, flow: &Flow, ends: [NodeId; 2], unit: f64) {
+pub(super) fn highlight_link(surface: &Surface, palette: &Palette, flow: &Flow, ends: [NodeId; 2], unit: f64) {
     let lanes = flow.lanes.iter().filter(|lane| ends.contains(&lane.from) && ends.contains(&lane.to));
     let band = Stroke { colour: &palette.ink, width: HIGHLIGHT_WIDTH * unit, opacity: HIGHLIGHT_OPACITY };
     stroke(surface, band, lanes.map(|lane| [lane.arc.at(0.0), lane.arc.at(1.0)]));
 }
 
 /// Paints the line along which the user is about to partition the nodes.
-pub fn paint_wall(surface: &Surface, palette: &Palette, ends: [Point; 2], unit: f64) {
+pub(super) fn paint_wall(surface: &Surface, palette: &Palette, ends: [Point; 2], unit: f64) {
     surface.dash(&WALL_DASHES.map(|length| length * unit));
     stroke(surface, Stroke { colour: &palette.no, width: BAR_WIDTH * unit, opacity: 1.0 }, [ends].into_iter());
     surface.dash(&[]);
@@ -139,7 +139,7 @@ fn bar(lane: &Lane, fraction: f64, unit: f64) -> [Point; 2] {
 }
 
 /// Paints each timer as an arc around its node, which begins at the top.
-pub fn paint_timers(surface: &Surface, palette: &Palette, timers: &[Timer], unit: f64) {
+pub(super) fn paint_timers(surface: &Surface, palette: &Palette, timers: &[Timer], unit: f64) {
     let ctx = &surface.ctx;
     ctx.set_stroke_style_str(&palette.vote);
     ctx.set_line_cap("butt");

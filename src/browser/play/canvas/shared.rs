@@ -14,7 +14,7 @@ const LINK_RADIUS: f64 = 12.0;
 const WIDE_RADIUS: f64 = 32.0;
 
 #[derive(Default)]
-pub struct Shared {
+pub(crate) struct Shared {
     /// The area in which messages travel, from the stage's last layout.
     pub gutter: RefCell<Gutter>,
     pub pointer: RefCell<Pointer>,
@@ -24,7 +24,7 @@ pub struct Shared {
 
 /// What the user points at. It changes only when the pointer moves, not when a message passes under it.
 #[derive(Clone, Copy, Default)]
-pub struct Pointer {
+pub(crate) struct Pointer {
     /// `None` if the pointer is outside the stage.
     pub(super) at: Option<Point>,
     /// The nearest message, even if it has arrived.
@@ -38,7 +38,7 @@ pub struct Pointer {
 
 /// A press of the pointer that has not been released.
 #[derive(Clone, Copy)]
-pub struct Press {
+pub(crate) struct Press {
     pub at: Point,
     pub target: Option<Target>,
     /// Whether dragging from here draws a partition.
@@ -47,7 +47,7 @@ pub struct Press {
 
 impl Shared {
     /// Returns the message in flight or the link at a point.
-    pub fn target_at(&self, at: Point) -> Option<Target> {
+    pub(crate) fn target_at(&self, at: Point) -> Option<Target> {
         let flow = self.flow.borrow();
         let message_within = |radius| flow.hit(at, radius).map(Target::Message);
         // A moving message stays the target while it is near, so that it does not slip away before the click.
@@ -57,12 +57,12 @@ impl Shared {
     }
 
     /// Returns whether a point is in the area of the nodes and their links.
-    pub fn is_among_nodes(&self, at: Point) -> bool {
+    pub(crate) fn is_among_nodes(&self, at: Point) -> bool {
         at.x <= self.gutter.borrow().area.right() + WIDE_RADIUS
     }
 
     /// Records the position of the pointer, and what a click there would open.
-    pub fn point_at(&self, at: Option<Point>, hovered: Option<Target>) {
+    pub(crate) fn point_at(&self, at: Option<Point>, hovered: Option<Target>) {
         let message = match hovered {
             Some(Target::Message(id)) => Some(id),
             _ => at.and_then(|at| self.flow.borrow().pointed(at, MESSAGE_RADIUS)),
@@ -78,7 +78,7 @@ impl Shared {
     }
 
     /// Returns the nodes that the drag would partition from the others if it ended now.
-    pub fn dragged_side(&self) -> Option<NodeSet> {
+    pub(crate) fn dragged_side(&self) -> Option<NodeSet> {
         let [start, end] = self.drag()?;
         self.gutter.borrow().split(start, end)
     }

@@ -5,7 +5,7 @@
 //! The horizontal axis has three modes: simulated time, evenly spaced events (`Window::steps`), or one column per round
 //! of messages (`Window::rounds`). `Scene::shown` is the simulated time that playback has reached.
 
-pub use consensus_figures::spacetime::diagram::STEP;
+pub(crate) use consensus_figures::spacetime::diagram::STEP;
 
 use super::{Paint, Scene, Surface, drawing};
 use consensus_figures::spacetime::axis::Axis;
@@ -17,13 +17,13 @@ use std::rc::Rc;
 use web_sys::Element;
 
 /// The initial width of the viewport, which covers the last few message rounds.
-pub const INITIAL_WIDTH_US: u64 = 600_000;
+pub(crate) const INITIAL_WIDTH_US: u64 = 600_000;
 
 /// The visible range of the run and the selection, shared between the painter and the diagram's controls.
 ///
 /// Offsets and widths are in microseconds, or on the event axis in units of [`STEP`] per event.
 #[derive(Debug)]
-pub struct Viewport {
+pub(crate) struct Viewport {
     /// The width of the visible part.
     pub width: Cell<u64>,
     /// The left edge if it is pinned, or `None` while the diagram scrolls with the run.
@@ -49,7 +49,7 @@ pub struct Viewport {
 
 impl Viewport {
     /// Creates a viewport that scrolls with the run.
-    pub fn new(axis: Axis) -> Viewport {
+    pub(crate) fn new(axis: Axis) -> Viewport {
         Viewport {
             width: Cell::new(INITIAL_WIDTH_US),
             fixed: Cell::new(None),
@@ -66,17 +66,17 @@ impl Viewport {
     }
 
     /// Returns whether the axis spaces events evenly, regardless of their times.
-    pub fn has_event_axis(&self) -> bool {
+    pub(crate) fn has_event_axis(&self) -> bool {
         self.axis.get() == Axis::Events
     }
 
     /// Returns whether the axis is divided into message rounds.
-    pub fn has_round_axis(&self) -> bool {
+    pub(crate) fn has_round_axis(&self) -> bool {
         self.axis.get() == Axis::Rounds
     }
 
     /// Centres an event, unless it is already within the middle 80% of the viewport.
-    pub fn reveal(&self, event: u32, time_us: u64) {
+    pub(crate) fn reveal(&self, event: u32, time_us: u64) {
         let offset = if self.has_event_axis() { (u64::from(event) + 1) * STEP } else { time_us };
         let width = self.width.get();
         let from = self.from.get();
@@ -88,18 +88,18 @@ impl Viewport {
     }
 
     /// Returns whether the diagram is zoomed out so far that it shows each leader's time in office as a block.
-    pub fn is_zoomed_out(&self) -> bool {
+    pub(crate) fn is_zoomed_out(&self) -> bool {
         self.axis.get() == Axis::Time && self.width.get() > FAR_US
     }
 }
 
 /// The left margin, in pixels.
-pub const LEFT: f64 = 0.0;
+pub(crate) const LEFT: f64 = 0.0;
 /// The margin above the first row, in pixels.
-pub const TOP: f64 = 26.0;
+pub(crate) const TOP: f64 = 26.0;
 
 /// The painter of the space–time diagram.
-pub struct SpaceTime {
+pub(crate) struct SpaceTime {
     surface: Surface,
     stage: Element,
     viewport: Rc<Viewport>,
@@ -112,7 +112,7 @@ pub struct SpaceTime {
 
 impl SpaceTime {
     /// Creates a painter whose rows line up with the node elements inside `stage`.
-    pub fn new(surface: Surface, stage: Element, viewport: Rc<Viewport>) -> SpaceTime {
+    pub(crate) fn new(surface: Surface, stage: Element, viewport: Rc<Viewport>) -> SpaceTime {
         SpaceTime {
             surface,
             stage,

@@ -10,7 +10,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 const MAX_PIXEL_RATIO: f64 = 3.0;
 
 /// A canvas with its drawing context. Coordinates are CSS pixels.
-pub struct Surface {
+pub(crate) struct Surface {
     canvas: HtmlCanvasElement,
     pub ctx: CanvasRenderingContext2d,
     pub width: f64,
@@ -19,13 +19,13 @@ pub struct Surface {
 
 impl Surface {
     /// Returns the surface of a canvas; `None` if the browser provides no context.
-    pub fn new(canvas: HtmlCanvasElement) -> Option<Surface> {
+    pub(crate) fn new(canvas: HtmlCanvasElement) -> Option<Surface> {
         let ctx = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         Some(Surface { canvas, ctx, width: 0.0, height: 0.0 })
     }
 
     /// Resizes the bitmap to match the element, and clears it. Returns `false` if the element has no area.
-    pub fn clear(&mut self) -> bool {
+    pub(crate) fn clear(&mut self) -> bool {
         let (width, height) = (f64::from(self.canvas.client_width()), f64::from(self.canvas.client_height()));
         if width < 1.0 || height < 1.0 {
             return false;
@@ -44,13 +44,13 @@ impl Surface {
     }
 
     /// Begins a path with a circle.
-    pub fn circle(&self, x: f64, y: f64, radius: f64) {
+    pub(crate) fn circle(&self, x: f64, y: f64, radius: f64) {
         self.ctx.begin_path();
         let _ = self.ctx.arc(x, y, radius, 0.0, TAU);
     }
 
     /// Begins a path with a rounded rectangle.
-    pub fn rounded_rect(&self, x: f64, y: f64, width: f64, height: f64, radius: f64) {
+    pub(crate) fn rounded_rect(&self, x: f64, y: f64, width: f64, height: f64, radius: f64) {
         self.ctx.begin_path();
         if self.ctx.round_rect_with_f64(x, y, width, height, radius).is_err() {
             self.ctx.rect(x, y, width, height);
@@ -58,13 +58,13 @@ impl Surface {
     }
 
     /// Adds a straight line to the current path.
-    pub fn line(&self, from: Point, to: Point) {
+    pub(crate) fn line(&self, from: Point, to: Point) {
         self.ctx.move_to(from.x, from.y);
         self.ctx.line_to(to.x, to.y);
     }
 
     /// Adds an outline to the current path.
-    pub fn trace(&self, path: &Path) {
+    pub(crate) fn trace(&self, path: &Path) {
         for command in path.commands() {
             match command {
                 PathCommand::MoveTo(to) => self.ctx.move_to(to.x, to.y),
@@ -75,7 +75,7 @@ impl Surface {
     }
 
     /// Sets the dash pattern. An empty slice gives solid lines.
-    pub fn dash(&self, lengths: &[f64]) {
+    pub(crate) fn dash(&self, lengths: &[f64]) {
         let list = js_sys::Array::new();
         for length in lengths {
             list.push(&(*length).into());

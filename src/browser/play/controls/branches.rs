@@ -16,7 +16,7 @@ const MARGIN: u32 = 6;
 const MIN_BRANCH_LENGTH: f64 = 2.0;
 
 /// Renders the dialog. Each branch is a horizontal line on the time axis, starting where it forked from its parent.
-pub fn branches(cx: &AppContext, clock: &Clock) -> Html {
+pub(crate) fn branches(cx: &AppContext, clock: &Clock) -> Html {
     let end_time = clock.branches.iter().map(|line| line.until).max().unwrap_or(0).max(1);
     let x = |time: u64| f64::from(MARGIN) + f64::from(WIDTH - 2 * MARGIN) * time as f64 / end_time as f64;
     let y = |row: usize| (ROW_HEIGHT * row + ROW_HEIGHT / 2) as f64;

@@ -17,7 +17,7 @@ const MAX_SINGLE_COLUMN_NODES: usize = 7;
 
 /// Renders a button that makes the leader Byzantine, or opens the dialog if a node already is. Returns `None` if the
 /// scenario does not support Byzantine nodes, and in a lesson that has none.
-pub fn button(cx: &AppContext, run: &Run, id: &'static str, class: &'static str) -> Option<Html> {
+pub(crate) fn button(cx: &AppContext, run: &Run, id: &'static str, class: &'static str) -> Option<Html> {
     let scenario = run.session().scenario();
     let has_byzantine_nodes = scenario.setup().has_byzantine_nodes();
     let is_allowed = has_byzantine_nodes || run.options.can_add_byzantine_node;
@@ -37,7 +37,7 @@ pub fn button(cx: &AppContext, run: &Run, id: &'static str, class: &'static str)
 }
 
 /// Renders [`button`] for a list of actions, with an explanation of the fault.
-pub fn explained_button(cx: &AppContext, run: &Run, id: &'static str) -> Option<Html> {
+pub(crate) fn explained_button(cx: &AppContext, run: &Run, id: &'static str) -> Option<Html> {
     let button = button(cx, run, id, "")?;
     let note = byzantine_note(run.session().scenario().protocol);
     Some(html! { <>{ button }<p class="byzantine-note">{ note }</p></> })
@@ -45,7 +45,7 @@ pub fn explained_button(cx: &AppContext, run: &Run, id: &'static str) -> Option<
 
 /// Renders the dialog that assigns each honest node to one of the two twins.
 #[component]
-pub fn TwinsDialog() -> Html {
+pub(crate) fn TwinsDialog() -> Html {
     let cx = use_app_context();
     let run = use_run();
     let audiences = run.world().byzantine_config().audiences;

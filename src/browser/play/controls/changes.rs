@@ -9,7 +9,7 @@ use consensus_presentation::player::changes;
 use yew::prelude::*;
 
 /// Renders the buttons for the run line, which shows the run's name above the headline. An unchanged run has none.
-pub fn buttons(cx: &AppContext, run: &Run) -> Html {
+pub(crate) fn buttons(cx: &AppContext, run: &Run) -> Html {
     let undo = undo(cx, run, "link");
     let can_replay = changes::can_replay_faults(run);
     // The run of a slide must not be replaced.
@@ -38,7 +38,7 @@ pub fn buttons(cx: &AppContext, run: &Run) -> Html {
 }
 
 /// Renders *Undo* for a screen without a run line, such as a lesson. Returns `None` where [`buttons`] renders it.
-pub fn undo_without_run_line(cx: &AppContext, run: &Run, class: &'static str) -> Option<Html> {
+pub(crate) fn undo_without_run_line(cx: &AppContext, run: &Run, class: &'static str) -> Option<Html> {
     if run.options.has_run_line { None } else { undo(cx, run, class) }
 }
 

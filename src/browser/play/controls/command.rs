@@ -26,7 +26,7 @@ struct FieldProps {
 }
 
 /// Renders the command input. It sends to `node`, or lets the simulated client choose if that is `None`.
-pub fn field(run: &Run, node: Option<NodeId>) -> Html {
+pub(crate) fn field(run: &Run, node: Option<NodeId>) -> Html {
     let mut sides: Vec<NodeId> = Vec::new();
     if node.is_none() && run.view.cluster.divided() {
         let mut by_size = Vec::from_iter(&run.view.cluster.sides);
@@ -38,7 +38,7 @@ pub fn field(run: &Run, node: Option<NodeId>) -> Html {
 }
 
 /// Renders the note that replaces the field for a protocol without commands, so that the buttons keep their positions.
-pub fn single_decision_note() -> Html {
+pub(crate) fn single_decision_note() -> Html {
     html! { <p class="command single-decision">{ words::SINGLE_DECISION }</p> }
 }
 
@@ -109,7 +109,7 @@ fn Field(FieldProps { node, example, sides }: &FieldProps) -> Html {
 }
 
 /// Renders what has become of each of the user's commands, if several were under way together.
-pub fn fates(run: &Run) -> Html {
+pub(crate) fn fates(run: &Run) -> Html {
     let fates = words::fates(&run.commands(), run.world());
     html! {
         if !fates.is_empty() {
@@ -123,7 +123,7 @@ pub fn fates(run: &Run) -> Html {
 }
 
 /// Renders the cost of the user's last command. Outside an embed, adds a button that compares all protocols.
-pub fn cost(cx: &AppContext, commands: &CommandView, embed: bool) -> Html {
+pub(crate) fn cost(cx: &AppContext, commands: &CommandView, embed: bool) -> Html {
     let Some((client, cost)) = &commands.cost else { return html! {} };
     let (subject, metrics) = words::cost(client, *cost);
     let compare = cx.on(|cx| {

@@ -38,7 +38,7 @@ const MAX_STEP_HEIGHT: f64 = 2.2;
 const CHAR_WIDTH_EM: f64 = 0.6;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct CurveProps {
+pub(super) struct CurveProps {
     pub story: Rc<ProgressChart>,
     /// The number of events so far.
     pub events: u32,
@@ -63,7 +63,9 @@ struct BeforeDrag {
 
 /// Renders the plot, and the range input that seeks in it.
 #[component]
-pub fn Curve(CurveProps { story, events, outages, baseline, is_detailed, is_counted, gst }: &CurveProps) -> Html {
+pub(super) fn Curve(
+    CurveProps { story, events, outages, baseline, is_detailed, is_counted, gst }: &CurveProps,
+) -> Html {
     let cx = use_app_context();
     let playback = use_playback();
     let container = use_node_ref();

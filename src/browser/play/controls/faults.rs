@@ -26,7 +26,7 @@ use yew::prelude::*;
 const LOSS_PERCENT: u64 = 30;
 
 #[component]
-pub fn Faults() -> Html {
+pub(crate) fn Faults() -> Html {
     let cx = &use_app_context();
     let run = &use_run();
     let fault_button = |(label, verb): (String, Verb)| {

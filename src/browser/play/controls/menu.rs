@@ -51,7 +51,7 @@ fn choose(cx: &AppContext, effect: Effect) {
 
 /// Renders the pop-up if a menu is open, and closes one whose target has gone.
 #[component]
-pub fn MenuPopup() -> Html {
+pub(crate) fn MenuPopup() -> Html {
     let cx = use_app_context();
     let run = use_run();
     let visit = use_store_value::<ScreenState>().visit;

@@ -1,15 +1,15 @@
 //! The controls that set up, play and change a run.
 
-pub mod branches;
-pub mod byzantine;
-pub mod changes;
-pub mod command;
+pub(crate) mod branches;
+pub(crate) mod byzantine;
+pub(crate) mod changes;
+pub(crate) mod command;
 mod curve;
-pub mod faults;
-pub mod menu;
-pub mod network;
-pub mod partition;
-pub mod playback_bar;
-pub mod run_sentence;
-pub mod settings;
-pub mod take_over;
+pub(crate) mod faults;
+pub(crate) mod menu;
+pub(crate) mod network;
+pub(crate) mod partition;
+pub(crate) mod playback_bar;
+pub(crate) mod run_sentence;
+pub(crate) mod settings;
+pub(crate) mod take_over;

@@ -24,14 +24,14 @@ const MAX_CLOCKS: usize = 5;
 
 /// Which indicators are relevant to a run.
 #[derive(Clone, Copy)]
-pub struct Indicators {
+pub(crate) struct Indicators {
     pub delays: bool,
     pub clocks: bool,
 }
 
 /// Renders the network's status indicators. During a `lapse`, in which the delay bound is suspended, the label shows
 /// the cause instead of the bound.
-pub fn status(status: &NetworkStatus, lapse: Option<LapseCause>, indicators: Indicators) -> Html {
+pub(crate) fn status(status: &NetworkStatus, lapse: Option<LapseCause>, indicators: Indicators) -> Html {
     html! {
         <div class="network-status" id="network-status">
             if indicators.delays {
@@ -45,7 +45,7 @@ pub fn status(status: &NetworkStatus, lapse: Option<LapseCause>, indicators: Ind
 }
 
 /// Renders the button that opens and closes the Network panel.
-pub fn panel_button(cx: &AppContext, is_open: bool, class: &'static str) -> Html {
+pub(crate) fn panel_button(cx: &AppContext, is_open: bool, class: &'static str) -> Html {
     html! {
         <button type="button" {class} id="dials" title={network_panel::words::HINT} aria-expanded={is_open.to_string()}
             onclick={cx.on_with(!is_open, show_network)}>{ network_panel::words::TITLE }</button>
@@ -53,7 +53,7 @@ pub fn panel_button(cx: &AppContext, is_open: bool, class: &'static str) -> Html
 }
 
 /// Renders the end of the network menu: the button that changes the network, and a table of the nodes' clocks.
-pub fn details(cx: &AppContext, status: &NetworkStatus) -> Html {
+pub(crate) fn details(cx: &AppContext, status: &NetworkStatus) -> Html {
     let row = |(node, clock): (usize, &NodeClock)| {
         html! {
             <tr>
@@ -82,7 +82,7 @@ pub fn details(cx: &AppContext, status: &NetworkStatus) -> Html {
 }
 
 /// Renders a button that applies the network change `verb` and resumes playback.
-pub fn step_button(cx: &AppContext, verb: &Verb, id: Option<&'static str>, class: &'static str) -> Html {
+pub(crate) fn step_button(cx: &AppContext, verb: &Verb, id: Option<&'static str>, class: &'static str) -> Html {
     let label = interventions::verb(verb);
     let (cx, verb) = (cx.clone(), verb.clone());
     let onclick = dom::ignore_double_click(move || {
@@ -133,13 +133,13 @@ const LABEL_GAP: f64 = 6.0;
 const NO_LIMIT_Y: f64 = 16.0;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ModelPictureProps {
+pub(crate) struct ModelPictureProps {
     pub model: Model,
 }
 
 /// Draws a scatter plot of a network model: one dot per message, with its send time as x and its delay as y.
 #[component]
-pub fn ModelPicture(&ModelPictureProps { model }: &ModelPictureProps) -> Html {
+pub(crate) fn ModelPicture(&ModelPictureProps { model }: &ModelPictureProps) -> Html {
     let Delays { messages, limit } = Delays::of(model);
     let x = |time_us: u64| PLOT_WIDTH * time_us as f64 / RUN_US as f64;
     let y = |delay: u64| PLOT_HEIGHT * (1.0 - height_fraction(delay, limit.unwrap_or(TYPICAL_DELAY_US)));

@@ -18,13 +18,13 @@ use yew::prelude::*;
 const MAX_NODES_IN_WIDE_LAYOUT: usize = 7;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct PartitionProps {
+pub(crate) struct PartitionProps {
     pub cluster: Rc<Cluster>,
 }
 
 /// Renders a row of radio buttons per node, preset to the current partition or else to a suggested one.
 #[component]
-pub fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
+pub(crate) fn Partition(PartitionProps { cluster }: &PartitionProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let groups = use_state(|| match cuts::groups(run.world()) {
@@ -90,14 +90,14 @@ fn group_indices(groups: &[NodeSet], cluster: &Cluster) -> Vec<usize> {
 }
 
 /// Returns a group index per node that puts `first` into the largest possible minority.
-pub fn minority_around(first: NodeId, node_count: usize) -> Vec<usize> {
+pub(crate) fn minority_around(first: NodeId, node_count: usize) -> Vec<usize> {
     let minority_size = (node_count.div_ceil(2) - 1).max(1);
     let offset = |node: usize| (node + node_count - first.index()) % node_count;
     (0..node_count).map(|node| usize::from(offset(node) >= minority_size)).collect()
 }
 
 /// Converts a group index per node into one set per non-empty group.
-pub fn node_sets(groups: &[usize]) -> Vec<NodeSet> {
+pub(crate) fn node_sets(groups: &[usize]) -> Vec<NodeSet> {
     let members = |group| NodeId::all(groups.len()).filter(|node| groups[node.index()] == group).collect();
     (0..groups.len().max(words::GROUPS.len())).map(members).filter(|set: &NodeSet| !set.is_empty()).collect()
 }

@@ -25,13 +25,13 @@ const PLAY_ICON: &str = "M3 1l12 7-12 7z";
 const REPLAY_ICON: &str = "M8 2a6 6 0 1 0 6 6h-2a4 4 0 1 1-4-4v3l5-4-5-4z";
 
 #[derive(PartialEq, Properties)]
-pub struct PlaybackBarProps {
+pub(crate) struct PlaybackBarProps {
     pub embed: bool,
 }
 
 /// Renders the playback bar. If the page is embedded in another (`embed`), the panel buttons are omitted.
 #[component]
-pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
+pub(crate) fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
     let cx = &use_app_context();
     let state = &*use_store_value::<ScreenState>();
     let run = &use_run();
@@ -97,7 +97,7 @@ pub fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html {
 }
 
 /// Renders the button that plays or pauses the run.
-pub fn play_button(cx: &AppContext, run: &Run, id: &'static str) -> Html {
+pub(crate) fn play_button(cx: &AppContext, run: &Run, id: &'static str) -> Html {
     let clock = &run.view.clock;
     let (label, icon) = if clock.playing {
         (words::PAUSE, PAUSE_ICON)

@@ -19,7 +19,7 @@ use panels::{Panel, model_panel, protocol_panel, size_panel};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct RunSentenceProps {
+pub(crate) struct RunSentenceProps {
     pub overlay: Option<Overlay>,
 
     /// Whether the page shows the global state, rather than what a single node knows.
@@ -30,7 +30,7 @@ pub struct RunSentenceProps {
 }
 
 /// Names the protocol and the network model, for an embedded run.
-pub fn caption(scenario: &Scenario) -> Html {
+pub(crate) fn caption(scenario: &Scenario) -> Html {
     let [_, adjective, _] = network_words::name(scenario.network.model, Timing::Kept);
     html! { <p class="run-caption"><span translate="no">{ protocol_title(scenario) }</span>{ ", " }{ adjective }</p> }
 }
@@ -59,7 +59,7 @@ fn guarantees(note: network_words::Note) -> Html {
 
 /// Renders the sentence and, below it, the panel that is open.
 #[component]
-pub fn RunSentence(props: &RunSentenceProps) -> Html {
+pub(crate) fn RunSentence(props: &RunSentenceProps) -> Html {
     let RunSentenceProps { overlay, shows_global_state, is_network_open, has_run_buttons } = props;
     let cx = use_app_context();
     let run = use_run();

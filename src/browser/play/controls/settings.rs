@@ -20,7 +20,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct SettingsProps {
+pub(crate) struct SettingsProps {
     pub scenario: Rc<Scenario>,
 }
 
@@ -65,7 +65,7 @@ impl Draft {
 }
 
 #[component]
-pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
+pub(crate) fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
     let cx = use_app_context();
     let draft = use_reducer(|| Draft { scenario: (**scenario).clone(), has_had_gst: false, conflict: None });
     let apply = {

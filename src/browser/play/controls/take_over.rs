@@ -15,7 +15,7 @@ use consensus_simulation::scenario::Verb;
 use consensus_views::interventions::{HEAL, TAKE_OVER};
 use yew::prelude::*;
 
-pub fn switch(cx: &AppContext, run: &Run, id: &'static str) -> Html {
+pub(crate) fn switch(cx: &AppContext, run: &Run, id: &'static str) -> Html {
     let obstacle = take_over::obstacle(run);
     html! {
         <button type="button" class="tool take-over" {id} role="switch" aria-checked={take_over::is_on(run).to_string()}
@@ -41,7 +41,7 @@ fn start_blank(cx: &AppContext) {
 }
 
 /// Renders the actions on all waiting messages. They stay in place while none waits, so that the next click finds them.
-pub fn buttons(cx: &AppContext, run: &Run) -> Html {
+pub(crate) fn buttons(cx: &AppContext, run: &Run) -> Html {
     let is_idle = !run.world().in_flight().any(|(_, message)| message.held);
     let attributes = [("settle", "button"), ("deliver-round", "button second"), ("drop-all", "button second")];
     let button = |(choice, (id, class)): (Choice, (&'static str, &'static str))| {
@@ -62,7 +62,7 @@ pub fn buttons(cx: &AppContext, run: &Run) -> Html {
 }
 
 /// Renders the button that ends all partitions and cuts, which belong to no single node.
-pub fn heal_button(cx: &AppContext) -> Html {
+pub(crate) fn heal_button(cx: &AppContext) -> Html {
     let onclick = cx.on_with(Verb::Heal, perform);
     html! { <button type="button" class="button second" id="heal" {onclick}>{ HEAL }</button> }
 }

@@ -30,7 +30,7 @@ pub(super) enum FigureType {
 
 impl FigureType {
     /// The types in menu order, with their labels.
-    pub const MENU: [(FigureType, &str); 4] = [
+    pub(super) const MENU: [(FigureType, &str); 4] = [
         (FigureType::Rows, words::KINDS[0]),
         (FigureType::Spacetime, words::KINDS[1]),
         (FigureType::Storyboard, words::STORYBOARD),
@@ -60,15 +60,15 @@ impl FigureType {
         }
     }
 
-    pub fn has_range(self) -> bool {
+    pub(super) fn has_range(self) -> bool {
         self != FigureType::Rows
     }
 
-    pub fn has_width(self) -> bool {
+    pub(super) fn has_width(self) -> bool {
         matches!(self, FigureType::Spacetime | FigureType::Storyboard)
     }
 
-    pub fn formats(self) -> &'static [Format] {
+    pub(super) fn formats(self) -> &'static [Format] {
         match self {
             FigureType::Rows | FigureType::Storyboard => &[Format::Svg, Format::Png],
             FigureType::Spacetime => &[Format::Svg, Format::Png, Format::Mermaid],
@@ -88,7 +88,7 @@ pub(super) enum Format {
 }
 
 impl Format {
-    pub fn label(self) -> &'static str {
+    pub(super) fn label(self) -> &'static str {
         match self {
             Format::Svg => words::SAVE[0],
             Format::Png => words::SAVE[1],
@@ -140,7 +140,7 @@ pub(super) struct Choices {
 }
 
 impl Choices {
-    pub fn new(request: &Request, player: &Player) -> Choices {
+    pub(super) fn new(request: &Request, player: &Player) -> Choices {
         let number = |moment| match moment {
             Moment::Time(us) => us / 1000,
             Moment::Event(event) => event.into(),
@@ -230,7 +230,7 @@ impl Choices {
     }
 
     /// Calls `build` with the session, the current time, the request and the options.
-    pub fn with_request<T>(
+    pub(super) fn with_request<T>(
         &self,
         player: &Player,
         build: impl FnOnce(&Session, u64, &Request, &Options) -> Result<T, FigureError>,
@@ -239,7 +239,7 @@ impl Choices {
         Ok(build(player.session(), player.shown(), &self.request(player.perspective()), &options)?)
     }
 
-    pub fn pictures(&self, player: &Player) -> Result<Pictures, ExportError> {
+    pub(super) fn pictures(&self, player: &Player) -> Result<Pictures, ExportError> {
         self.with_request(player, |session, now_us, request, options| {
             if self.figure_type == FigureType::EachBeat {
                 let slides = Slides::of(session, now_us, request, options)?;
@@ -253,7 +253,7 @@ impl Choices {
     }
 
     /// Downloads the figure in `format`. `preview` is the image element that shows the first of `svgs`.
-    pub async fn save(
+    pub(super) async fn save(
         &self,
         player: &Player,
         format: Format,

@@ -10,7 +10,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct LeadProps {
+pub(super) struct LeadProps {
     pub headline: Rc<Headline>,
     pub lang: Option<String>,
     pub shows_whole_text: bool,
@@ -20,7 +20,7 @@ pub struct LeadProps {
 
 /// Renders the first sentences, and a button that opens the rest. Screen readers always get all of them.
 #[component]
-pub fn Lead(LeadProps { headline, lang, shows_whole_text, has_fixed_height }: &LeadProps) -> Html {
+pub(super) fn Lead(LeadProps { headline, lang, shows_whole_text, has_fixed_height }: &LeadProps) -> Html {
     let is_open = use_state(|| false);
     let element = use_node_ref();
     let (width, height) = dom::use_size(&element);

@@ -32,7 +32,7 @@ use yew::prelude::*;
 const MAX_INDENT: usize = 3;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct AlgorithmProps {
+pub(crate) struct AlgorithmProps {
     /// The node whose steps are shown; `None` shows those of all nodes.
     pub node: Option<NodeId>,
     pub nodes: usize,
@@ -50,7 +50,7 @@ struct SearchNote {
 
 /// Renders the step controls, the last step and the pseudocode.
 #[component]
-pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps) -> Html {
+pub(crate) fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let code = use_node_ref();
@@ -227,13 +227,13 @@ fn reasons(reasons: &[Reason], line_numbers: LineNumbers) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ReasonsProps {
+pub(crate) struct ReasonsProps {
     pub event: u32,
 }
 
 /// Renders the reasons for a node's behaviour in an event, for views without the pseudocode.
 #[component]
-pub fn Reasons(ReasonsProps { event }: &ReasonsProps) -> Html {
+pub(crate) fn Reasons(ReasonsProps { event }: &ReasonsProps) -> Html {
     let run = use_run();
 
     let branch = run.session().branch();

@@ -23,7 +23,7 @@ use yew::prelude::*;
 const SHEET_GAP: f64 = 4.0;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct DetailsProps {
+pub(crate) struct DetailsProps {
     /// Which content the panel shows.
     pub opened: Opened,
 
@@ -33,7 +33,7 @@ pub struct DetailsProps {
 
 /// Renders the panel with its title and close button.
 #[component]
-pub fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
+pub(crate) fn Details(DetailsProps { opened, lookahead }: &DetailsProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let view = &*run.view;

@@ -24,7 +24,7 @@ fn scroll_scale(rows: u32) -> u32 {
 }
 
 /// Renders the visible events. A click on one moves the run to just after that event.
-pub fn list(playback: &Playback, log: &Log) -> Html {
+pub(super) fn list(playback: &Playback, log: &Log) -> Html {
     let line = |line: &LogLine| {
         let (number, playback) = (line.number, playback.clone());
         let is_current = number + 1 == log.cursor;
@@ -60,7 +60,7 @@ pub fn list(playback: &Playback, log: &Log) -> Html {
 }
 
 /// Renders the search box and the number of matches.
-pub fn search(playback: &Playback, log: &Log) -> Html {
+pub(super) fn search(playback: &Playback, log: &Log) -> Html {
     let playback = playback.clone();
     let oninput = move |event: InputEvent| playback.change(|player| player.search(&dom::value(&event)));
     html! {
@@ -74,13 +74,13 @@ pub fn search(playback: &Playback, log: &Log) -> Html {
 }
 
 /// Returns the first row that is visible in the list's scrolling element.
-pub fn first_visible_row(body: &Element, rows: u32) -> u32 {
+pub(super) fn first_visible_row(body: &Element, rows: u32) -> u32 {
     (body.scroll_top().max(0) as u32 / ROW_HEIGHT).saturating_mul(scroll_scale(rows))
 }
 
 /// Scrolls the list, but not the page, to the current event. During playback, does nothing if the user has scrolled
 /// away, that is, if the previously current row is also out of view.
-pub fn scroll_to_present(log: &Log, previous_row: Option<u32>, playing: bool) {
+pub(super) fn scroll_to_present(log: &Log, previous_row: Option<u32>, playing: bool) {
     let Some(current_row) = log.present else { return };
     let Some(body) = document().get_element_by_id("details-body") else { return };
     let first_row = first_visible_row(&body, log.rows);

@@ -13,7 +13,13 @@ use consensus_views::state::cluster::Cluster;
 use yew::prelude::*;
 
 /// Renders the state of `node`, below the button that shows the cluster from its perspective.
-pub fn inspector(cx: &AppContext, node: NodeId, cluster: &Cluster, log: &List, detail: Option<&NodeDetail>) -> Html {
+pub(super) fn inspector(
+    cx: &AppContext,
+    node: NodeId,
+    cluster: &Cluster,
+    log: &List,
+    detail: Option<&NodeDetail>,
+) -> Html {
     html! {
         <>
             if cluster.nodes.len() > 1 {

@@ -13,7 +13,7 @@ use consensus_simulation::scenario::Action;
 use yew::prelude::*;
 
 /// Renders the list of messages or, if `is_single`, the details of the one message that the user selected.
-pub fn list(cx: &AppContext, run: &Run, messages: &Messages, lookahead: &LatestReport, is_single: bool) -> Html {
+pub(crate) fn list(cx: &AppContext, run: &Run, messages: &Messages, lookahead: &LatestReport, is_single: bool) -> Html {
     // With manual delivery, the messages are grouped into one inbox per receiver.
     let manual = messages.inboxes;
     if is_single && let [line] = &messages.lines[..] {
@@ -109,7 +109,7 @@ fn field_row(field: &Field) -> Html {
 
 /// Renders the action buttons of a message in an open inbox. If a click on the message itself delivers it, there is no
 /// button for delivery. Otherwise a click opens the message's menu, which has all of them.
-pub fn other_actions(cx: &AppContext, run: &Run, line: &MessageLine, click_delivers: bool) -> Html {
+pub(crate) fn other_actions(cx: &AppContext, run: &Run, line: &MessageLine, click_delivers: bool) -> Html {
     let needs_button = |choice: &Choice| match choice.actions().last() {
         Some(Action::DeliverMessage { .. }) => !click_delivers,
         Some(Action::DropMessage { .. }) => true,

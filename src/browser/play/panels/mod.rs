@@ -1,9 +1,9 @@
 //! The details panel beside the stage, and its contents.
 
-pub mod algorithm;
-pub mod details;
+pub(crate) mod algorithm;
+pub(crate) mod details;
 mod events;
 mod inspector;
-pub mod messages;
-pub mod network;
+pub(crate) mod messages;
+pub(crate) mod network;
 mod properties;

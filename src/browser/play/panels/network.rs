@@ -23,14 +23,14 @@ use consensus_views::interventions;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct NetworkPanelProps {
+pub(crate) struct NetworkPanelProps {
     pub embed: bool,
     /// Whether the visitor may replace the scenario.
     pub can_replay: bool,
 }
 
 #[component]
-pub fn NetworkPanel(&NetworkPanelProps { embed, can_replay }: &NetworkPanelProps) -> Html {
+pub(crate) fn NetworkPanel(&NetworkPanelProps { embed, can_replay }: &NetworkPanelProps) -> Html {
     let cx = &use_app_context();
     let run = &use_run();
     let dials = if can_replay { dials(run) } else { dials(run).without_replays() };

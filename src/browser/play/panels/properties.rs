@@ -12,7 +12,7 @@ use consensus_workbench as workbench;
 use yew::prelude::*;
 
 /// Renders the properties, followed by the broken assumptions.
-pub fn list(run: &Run, playback: &Playback, properties: &PropertiesView) -> Html {
+pub(super) fn list(run: &Run, playback: &Playback, properties: &PropertiesView) -> Html {
     let jump_button = |name: &str, event: u32| {
         let playback = playback.clone();
         // Events are numbered from 0: the effect of event 5 is visible after 6 events.

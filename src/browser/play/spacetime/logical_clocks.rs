@@ -9,7 +9,7 @@ use consensus_figures::spacetime::clocks::{ClockKind, first_counted};
 use yew::prelude::*;
 
 /// Renders the menu of clock kinds. `None` hides the clocks.
-pub fn menu(selected: Option<ClockKind>, on_select: Callback<Option<ClockKind>>) -> Html {
+pub(super) fn menu(selected: Option<ClockKind>, on_select: Callback<Option<ClockKind>>) -> Html {
     let onchange =
         on_select.reform(|event: Event| words::CHOICES.get(dom::selected_index(&event)).and_then(|(_, kind)| *kind));
     let option = |(name, kind)| html! { <option selected={kind == selected}>{ name }</option> };
@@ -22,7 +22,7 @@ pub fn menu(selected: Option<ClockKind>, on_select: Callback<Option<ClockKind>>)
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ReadingProps {
+pub(super) struct ReadingProps {
     /// The selected event.
     pub event: Option<u32>,
     /// Receives the event to select next.
@@ -37,7 +37,7 @@ enum Direction {
 
 /// Describes the selected event's timestamps, with buttons for the previous and next event that the clocks count.
 #[component]
-pub fn Reading(ReadingProps { event, choose }: &ReadingProps) -> Html {
+pub(super) fn Reading(ReadingProps { event, choose }: &ReadingProps) -> Html {
     let run = use_run();
     let playback = use_playback();
     let text = use_memo((*event, run.scenario.clone(), run.session().interventions().to_vec()), |(event, ..)| {

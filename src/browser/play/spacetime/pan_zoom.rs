@@ -70,7 +70,7 @@ fn pinch_distance(pointers: &[Pointer]) -> Option<f64> {
 }
 
 /// Tracks the gesture in progress and applies it to the viewport.
-pub struct PanZoom {
+pub(super) struct PanZoom {
     pub viewport: Rc<Viewport>,
     playback: Playback,
     canvas: RefCell<Option<Element>>,
@@ -84,7 +84,7 @@ pub struct PanZoom {
 }
 
 impl PanZoom {
-    pub fn new(viewport: Rc<Viewport>, playback: Playback) -> PanZoom {
+    pub(super) fn new(viewport: Rc<Viewport>, playback: Playback) -> PanZoom {
         PanZoom {
             viewport,
             playback,
@@ -98,19 +98,19 @@ impl PanZoom {
     }
 
     /// Makes the diagram follow the playhead again.
-    pub fn follow(&self) {
+    pub(super) fn follow(&self) {
         self.viewport.fixed.set(None);
         self.viewport.back.set(0);
         self.playback.repaint();
     }
 
     /// Returns how far the run has been simulated, in microseconds.
-    pub fn simulated_until(&self) -> u64 {
+    pub(super) fn simulated_until(&self) -> u64 {
         self.playback.read(|session, playhead_us| session.head().now().max(playhead_us))
     }
 
     /// Paints the diagram again.
-    pub fn repaint(&self) {
+    pub(super) fn repaint(&self) {
         self.playback.repaint();
     }
 
@@ -128,20 +128,20 @@ impl PanZoom {
     }
 
     /// Zooms in around the playhead.
-    pub fn zoom_in(&self) {
+    pub(super) fn zoom_in(&self) {
         self.zoom(PLAYHEAD_FRACTION, 1.0 / BUTTON_ZOOM);
     }
 
-    pub fn zoom_out(&self) {
+    pub(super) fn zoom_out(&self) {
         self.zoom(PLAYHEAD_FRACTION, BUTTON_ZOOM);
     }
 
     /// Scrolls back by one round.
-    pub fn earlier(&self) {
+    pub(super) fn earlier(&self) {
         self.scroll_rounds(PIXELS_PER_ROUND);
     }
 
-    pub fn later(&self) {
+    pub(super) fn later(&self) {
         self.scroll_rounds(-PIXELS_PER_ROUND);
     }
 

@@ -22,7 +22,7 @@ const MAX_INITIAL_EVENTS: u64 = 400;
 
 /// The explanation of the selected event.
 #[derive(Clone, PartialEq)]
-pub struct Explanation {
+pub(super) struct Explanation {
     pub detail: EventDetail,
     /// The round of messages that led to the commit, if the event committed a command.
     pub confirmation: Option<Confirmation>,
@@ -32,7 +32,7 @@ pub struct Explanation {
 
 /// A handle for changing the selection. It writes to the viewport, which the canvas painter reads.
 #[derive(Clone)]
-pub struct Selection {
+pub(super) struct Selection {
     playback: Playback,
     viewport: Rc<Viewport>,
     explanation: UseStateSetter<Option<Explanation>>,
@@ -40,7 +40,7 @@ pub struct Selection {
 
 impl Selection {
     /// Selects an event, or clears the selection.
-    pub fn select(&self, event: Option<u32>) {
+    pub(super) fn select(&self, event: Option<u32>) {
         let Selection { playback, viewport, .. } = self;
         // Logical clocks are shown instead of the explanation.
         let event_to_explain = if viewport.clocks.get().is_none() { event } else { None };
@@ -68,7 +68,7 @@ impl Selection {
     }
 
     /// Selects an event and scrolls it into view.
-    pub fn reveal(&self, event: u32) {
+    pub(super) fn reveal(&self, event: u32) {
         let time_us =
             self.playback.read(|session, _| session.head().trace().events.get(event as usize).map(|event| event.at));
         if let Some(time_us) = time_us {
@@ -78,19 +78,19 @@ impl Selection {
     }
 
     /// Selects the most recent event at the current playback time.
-    pub fn select_last(&self) {
+    pub(super) fn select_last(&self) {
         self.select(self.playback.read(|session, _| session.world().events().checked_sub(1)));
     }
 
     /// Clears the selection if it explains a round. Call this before moving the viewport away from that round.
-    pub fn clear_round_selection(&self) {
+    pub(super) fn clear_round_selection(&self) {
         if self.viewport.round.get().is_some() {
             self.select(None);
         }
     }
 
     /// Returns a callback that calls one of these methods.
-    pub fn callback<E: 'static>(&self, method: fn(&Selection, E)) -> Callback<E> {
+    pub(super) fn callback<E: 'static>(&self, method: fn(&Selection, E)) -> Callback<E> {
         let selection = self.clone();
         Callback::from(move |value| method(&selection, value))
     }

@@ -17,7 +17,7 @@ use consensus_narration::details;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct ToolbarProps {
+pub(super) struct ToolbarProps {
     pub axis: Axis,
     /// Whether the diagram is zoomed out so far that it shows each leader's time in office as a block.
     pub is_overview: bool,
@@ -35,7 +35,7 @@ pub struct ToolbarProps {
 
 /// Renders the buttons, the current notice and the menu of logical clocks.
 #[component]
-pub fn Toolbar(props: &ToolbarProps) -> Html {
+pub(super) fn Toolbar(props: &ToolbarProps) -> Html {
     let ToolbarProps { is_overview, follows, selected, clocks, notice, figure, on_change, on_select_last, .. } = props;
     let cx = use_app_context();
     let click = |change: ViewportChange| on_change.reform(move |_: MouseEvent| change);

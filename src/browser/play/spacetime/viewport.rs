@@ -89,7 +89,7 @@ fn zoom_to_fit_clocks(viewport: &Viewport, kind: ClockKind, canvas_width: i32) {
 
 /// What a button does to the viewport.
 #[derive(Clone, Copy)]
-pub enum ViewportChange {
+pub(super) enum ViewportChange {
     Axis(Axis),
     /// Switches between the whole run and the last few rounds.
     ToggleOverview,
@@ -101,7 +101,7 @@ pub enum ViewportChange {
 }
 
 impl ViewportChange {
-    pub fn apply(self, pan_zoom: &PanZoom) {
+    pub(super) fn apply(self, pan_zoom: &PanZoom) {
         let viewport = &pan_zoom.viewport;
         match self {
             ViewportChange::Axis(axis) => {
@@ -131,7 +131,7 @@ impl ViewportChange {
 }
 
 /// Returns a request for a figure of the visible range, clipped to what has been simulated.
-pub fn visible_figure(viewport: &Viewport, session: &Session, playhead_us: u64) -> Request {
+pub(super) fn visible_figure(viewport: &Viewport, session: &Session, playhead_us: u64) -> Request {
     if viewport.has_round_axis() {
         let to = Some(Moment::Event(session.world().events()));
         return Request { kind: Some(Kind::Spacetime), to, ..Request::default() };

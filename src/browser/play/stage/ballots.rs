@@ -18,7 +18,7 @@ use yew::prelude::*;
 
 /// Returns the stage's CSS classes. Narrow columns are `stacked`, with each promise above its acceptance. `crowded`
 /// ones have no space for words either.
-pub fn classes(attempts: &Attempts, sizes: &Sizes) -> Classes {
+pub(super) fn classes(attempts: &Attempts, sizes: &Sizes) -> Classes {
     let count = attempts.count as u64;
     let is_stacked = attempts.detailed && (sizes.compact || count * COLUMNS_PER_BALLOT > sizes.columns + 1);
     let is_crowded = is_stacked && 2 * count > sizes.columns + 1;
@@ -41,7 +41,7 @@ fn columns(
 }
 
 /// Renders the header row: each ballot's number, proposer and proposed value.
-pub fn headings(attempts: &Attempts) -> Html {
+pub(super) fn headings(attempts: &Attempts) -> Html {
     let detailed = |attempt: &Attempt| {
         let proposer = html! { <span class="proposer">{ attempt.proposer.to_string() }</span> };
         let verb = |verb: &'static str| html! { <span class="verb">{ " " }{ verb }</span> };
@@ -82,7 +82,7 @@ pub fn headings(attempts: &Attempts) -> Html {
 }
 
 /// Renders the row beside `node`: what it has promised and accepted in each ballot.
-pub fn node_row(attempts: &Attempts, node: NodeId) -> Html {
+pub(super) fn node_row(attempts: &Attempts, node: NodeId) -> Html {
     let cell = |attempt: &Attempt| {
         let acceptor = &attempt.acceptors[node.index()];
         // A frame surrounds the quorum that chose the value. `first` and `last` mark its top and bottom rows.
@@ -152,7 +152,7 @@ fn acceptance_cell(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html
 }
 
 /// Renders the footer: the outcome of each ballot, and the legend.
-pub fn notes(attempts: &Attempts) -> Html {
+pub(super) fn notes(attempts: &Attempts) -> Html {
     let wanted = attempts.wants.iter().enumerate().filter_map(|(index, label)| {
         let label = label.as_ref()?;
         let node = NodeId(index as u8);

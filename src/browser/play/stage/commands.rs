@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// Renders the states and the clients. A state may be abbreviated or omitted on screen, but screen readers get its
 /// full text.
-pub fn render(board: &Board, commands: &CommandView) -> Html {
+pub(super) fn render(board: &Board, commands: &CommandView) -> Html {
     let colour = commands.cost.as_ref().map(|(client, _)| format!("own-{}", client.colour));
     let render_state = |layout: &StateBox| {
         let state = commands.states.get(layout.node.index())?.as_ref()?;

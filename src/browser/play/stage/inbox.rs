@@ -42,7 +42,7 @@ pub fn use_auto_close(opened: &UseStateHandle<Option<NodeId>>, is_shown: bool, s
 }
 
 /// Renders the icon for a message.
-pub fn message_icon(sign: &Sign) -> Html {
+pub(super) fn message_icon(sign: &Sign) -> Html {
     let colour = colour_class(sign.colour);
     match (sign.glyph, &sign.name) {
         (Glyph::Command, Some(name)) => {
@@ -83,7 +83,7 @@ fn message_button(cx: &AppContext, run: &Run, message: &Waiting, by_hand: bool) 
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct InboxProps {
+pub(super) struct InboxProps {
     pub inbox: layout::Inbox,
     /// The pending messages. Must not be empty.
     pub messages: Vec<Waiting>,
@@ -98,7 +98,7 @@ pub struct InboxProps {
 
 /// Renders the cards, and in a column an arrow from them to the node. With manual delivery, a button opens the tray.
 #[component]
-pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &InboxProps) -> Html {
+pub(super) fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &InboxProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let node = messages[0].to;
@@ -186,7 +186,7 @@ fn Card(CardProps { card, row_top, name, onclick, expanded }: &CardProps) -> Htm
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct TrayProps {
+pub(super) struct TrayProps {
     pub area: Rect,
     /// The pending messages. Must not be empty.
     pub messages: Vec<Waiting>,
@@ -197,7 +197,7 @@ pub struct TrayProps {
 
 /// Lists all of a node's pending messages, each with a description and action buttons.
 #[component]
-pub fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps) -> Html {
+pub(super) fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let element = use_area(relative_to_row(*area, *row_top));

@@ -9,7 +9,7 @@ use consensus_views::protocols::words::DECIDES;
 use yew::prelude::*;
 
 /// Renders the header row: the round numbers and the decision column.
-pub fn headings(knowledge: &Knowledge) -> Html {
+pub(super) fn headings(knowledge: &Knowledge) -> Html {
     let heading = |round: &Round| {
         html! { <div class="attempt" key={round.number}><b>{ words::round(round.number, round.over) }</b></div> }
     };
@@ -24,7 +24,7 @@ pub fn headings(knowledge: &Knowledge) -> Html {
 }
 
 /// Renders the row beside `node`: the values that it knew in each round, and its decision.
-pub fn node_row(knowledge: &Knowledge, node: NodeId) -> Html {
+pub(super) fn node_row(knowledge: &Knowledge, node: NodeId) -> Html {
     let round = |round: &Round| {
         let known_flags = round.known[node.index()].iter().flatten();
         let cells = known_flags.enumerate().map(|(index, is_known)| {
@@ -74,7 +74,7 @@ fn known_value(knowledge: &Knowledge, node: NodeId, round: u64, index: usize) ->
 }
 
 /// Renders notes on the nodes whose value arrived too late for round 1, and on those that restarted the rounds.
-pub fn notes(knowledge: &Knowledge) -> Html {
+pub(super) fn notes(knowledge: &Knowledge) -> Html {
     let Knowledge { too_late, began_again, .. } = *knowledge;
     html! {
         if !too_late.is_empty() || !began_again.is_empty() {

@@ -18,7 +18,7 @@ const LINGER_MS: f64 = 8000.0;
 
 /// The legend entries that a run has recently needed.
 #[derive(Default)]
-pub struct RecentEntries {
+pub(super) struct RecentEntries {
     /// Each with the wall-clock time when it was last needed, in milliseconds.
     entries: Vec<(Entry, f64)>,
     scenario: Option<Rc<Scenario>>,
@@ -26,7 +26,7 @@ pub struct RecentEntries {
 
 impl RecentEntries {
     /// Drops the expired entries and returns the rest. A pause or another scenario expires them all.
-    pub fn entries(&mut self, playing: bool, scenario: &Rc<Scenario>) -> Vec<Entry> {
+    pub(super) fn entries(&mut self, playing: bool, scenario: &Rc<Scenario>) -> Vec<Entry> {
         let now = dom::now();
         let is_same_run = self.scenario.replace(scenario.clone()).is_some_and(|earlier| earlier == *scenario);
         self.entries.retain(|(_, last_needed)| playing && is_same_run && now - last_needed < LINGER_MS);
@@ -34,7 +34,7 @@ impl RecentEntries {
     }
 
     /// Records the entries that `legend` needs now.
-    pub fn record(&mut self, legend: &Legend) {
+    pub(super) fn record(&mut self, legend: &Legend) {
         let now = dom::now();
         self.entries.retain(|(entry, _)| !legend.needed.contains(entry));
         self.entries.extend(legend.needed.iter().map(|entry| (entry.clone(), now)));
@@ -42,7 +42,7 @@ impl RecentEntries {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct LegendViewProps {
+pub(super) struct LegendViewProps {
     pub legend: Legend,
     /// Whether the Details switch is on.
     pub is_detailed: bool,
@@ -50,7 +50,7 @@ pub struct LegendViewProps {
 
 /// Renders each entry at the coordinates that the layout computed.
 #[component]
-pub fn LegendView(LegendViewProps { legend, is_detailed }: &LegendViewProps) -> Html {
+pub(super) fn LegendView(LegendViewProps { legend, is_detailed }: &LegendViewProps) -> Html {
     let cx = use_app_context();
     html! {
         <footer class="key">

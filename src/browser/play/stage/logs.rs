@@ -24,7 +24,7 @@ const MAX_SHORT_COMMAND_CHARS: usize = 4;
 
 /// What the logs of all nodes share.
 #[derive(PartialEq)]
-pub struct Table {
+pub(crate) struct Table {
     pub spans: Vec<Span>,
     pub overview: Rc<Overview>,
     pub detail: Detail,
@@ -38,7 +38,7 @@ pub struct Table {
 
 /// The tiles that show their epoch.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Tags {
+pub(crate) enum Tags {
     All(TagForm),
     /// None, but each tile shows the number that the sequencer has given it.
     SequenceNumbers,
@@ -72,7 +72,7 @@ impl Table {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct ListProps {
+pub(crate) struct ListProps {
     pub list: Rc<Model>,
     pub table: Rc<Table>,
     /// For a leader: how many nodes store its first uncommitted entry, and how many must.
@@ -91,7 +91,7 @@ pub struct ListProps {
 
 /// Renders one node's log, or its deliveries in a broadcast.
 #[component]
-pub fn List(ListProps { list, table, holders, asked, twin, held_back }: &ListProps) -> Html {
+pub(crate) fn List(ListProps { list, table, holders, asked, twin, held_back }: &ListProps) -> Html {
     let label = match (twin, table.problem) {
         (1.., _) => words::second_list(list.node),
         (0, Problem::Broadcast) => broadcast_words::delivered(list.node),
@@ -166,7 +166,7 @@ struct CellProps {
 }
 
 /// Returns the CSS classes for an entry's commit status. `unheard` means chosen, but not yet known to this node.
-pub fn status_class(cell: &CellModel) -> &'static str {
+pub(crate) fn status_class(cell: &CellModel) -> &'static str {
     style_class(TileStyle::of(cell, None, Detail::ALL))
 }
 

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 /// Renders the annotations of a layout. An *audience* is a frame around one twin of a Byzantine node and the nodes that
 /// receive its messages.
-pub fn render(board: &Board, cluster: &Cluster, twins: Option<&TwinStates>, problem: Problem) -> Html {
+pub(super) fn render(board: &Board, cluster: &Cluster, twins: Option<&TwinStates>, problem: Problem) -> Html {
     // Screen readers get the note of each side, whether or not it is drawn.
     let side_note = |side| {
         let (title, text) = twins::side_note(cluster, twins, side, problem)?.label(cluster);
@@ -77,7 +77,7 @@ fn Remark(RemarkProps { note }: &RemarkProps) -> Html {
 }
 
 /// Renders the name, statement and citation of the violated property.
-pub fn broken_guarantee(guarantee: &BrokenGuarantee, twins: Option<&TwinStates>) -> Html {
+pub(super) fn broken_guarantee(guarantee: &BrokenGuarantee, twins: Option<&TwinStates>) -> Html {
     let [title, statement, citation] = words::broken(guarantee, twins);
     html! {
         <aside class="broken-guarantee" aria-label={words::BROKEN}>

@@ -7,7 +7,7 @@ use consensus_views::protocols::broadcast::orders::Join;
 use yew::prelude::*;
 
 /// Renders the lines from a row's tiles to the next row.
-pub fn joins(joins: &[Join], spans: &[Span]) -> Html {
+pub(super) fn joins(joins: &[Join], spans: &[Span]) -> Html {
     let Some((first, last)) = spans.first().zip(spans.last()) else { return html! {} };
     let centre = |column: usize| {
         let span = spans.iter().find(|span| span.part == Part::Tile(column))?;

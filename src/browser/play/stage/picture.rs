@@ -7,7 +7,7 @@ use consensus_views::protocols::picture::Picture;
 use yew::prelude::*;
 
 /// Renders the headings above the rows.
-pub fn headings(picture: &Picture) -> Html {
+pub(super) fn headings(picture: &Picture) -> Html {
     match picture {
         Picture::Lists | Picture::Orders(_) => html! {},
         Picture::Attempts(attempts) => ballots::headings(attempts),
@@ -17,7 +17,7 @@ pub fn headings(picture: &Picture) -> Html {
 }
 
 /// Renders the notes below the rows.
-pub fn notes(picture: &Picture) -> Html {
+pub(super) fn notes(picture: &Picture) -> Html {
     match picture {
         Picture::Lists | Picture::Orders(_) => html! {},
         Picture::Knowledge(knowledge) => known_values::notes(knowledge),
@@ -27,7 +27,7 @@ pub fn notes(picture: &Picture) -> Html {
 }
 
 /// Renders the content of one node's row.
-pub fn node_row(picture: &Picture, node: NodeId) -> Html {
+pub(super) fn node_row(picture: &Picture, node: NodeId) -> Html {
     match picture {
         Picture::Lists | Picture::Orders(_) => html! {},
         Picture::Attempts(attempts) => ballots::node_row(attempts, node),

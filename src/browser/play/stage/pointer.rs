@@ -23,7 +23,7 @@ const TARGET_SIZE: f64 = 32.0;
 
 /// The handlers of the stage's pointer events.
 #[derive(Clone)]
-pub struct PointerHandlers {
+pub(super) struct PointerHandlers {
     pub cx: AppContext,
     pub shared: Rc<Shared>,
     /// The element that layout coordinates are relative to.
@@ -34,7 +34,7 @@ pub struct PointerHandlers {
 
 impl PointerHandlers {
     /// Returns a handler that notes what is under the pointer. A message has moved on by the time of the click.
-    pub fn on_press(&self) -> Callback<PointerEvent> {
+    pub(super) fn on_press(&self) -> Callback<PointerEvent> {
         let handlers = self.clone();
         Callback::from(move |event: PointerEvent| {
             let press = handlers.position_on_canvas(&event).map(|at| Press {
@@ -47,7 +47,7 @@ impl PointerHandlers {
     }
 
     /// Returns a handler that completes a drag, describes the clicked entry or client, or opens a menu.
-    pub fn on_click(&self) -> Callback<MouseEvent> {
+    pub(super) fn on_click(&self) -> Callback<MouseEvent> {
         let handlers = self.clone();
         Callback::from(move |event: MouseEvent| {
             let PointerHandlers { cx, shared, .. } = &handlers;
@@ -69,7 +69,7 @@ impl PointerHandlers {
         })
     }
 
-    pub fn on_move(&self) -> Callback<PointerEvent> {
+    pub(super) fn on_move(&self) -> Callback<PointerEvent> {
         let handlers = self.clone();
         Callback::from(move |event: PointerEvent| {
             if event.buttons() == 0 {
@@ -79,7 +79,7 @@ impl PointerHandlers {
         })
     }
 
-    pub fn on_leave(&self) -> Callback<PointerEvent> {
+    pub(super) fn on_leave(&self) -> Callback<PointerEvent> {
         let handlers = self.clone();
         Callback::from(move |_| handlers.hover(None))
     }

@@ -137,7 +137,7 @@ pub fn use_area(area: Rect) -> NodeRef {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct PlacedProps {
+pub(super) struct PlacedProps {
     pub area: Rect,
     #[prop_or_default]
     pub class: Classes,
@@ -147,7 +147,7 @@ pub struct PlacedProps {
 
 /// Renders a `div` positioned at `area`.
 #[component]
-pub fn Placed(PlacedProps { area, class, children }: &PlacedProps) -> Html {
+pub(super) fn Placed(PlacedProps { area, class, children }: &PlacedProps) -> Html {
     let node = use_area(*area);
     html! { <div class={classes!("placed", class.clone())} ref={node}>{ children.clone() }</div> }
 }

@@ -20,7 +20,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct RowProps {
+pub(super) struct RowProps {
     pub node: Node,
     pub area: Rect,
     /// The box of the node's circle.
@@ -53,7 +53,7 @@ pub struct RowProps {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct TwinRowProps {
+pub(super) struct TwinRowProps {
     pub node: Node,
     pub area: Rect,
     /// The box of the node's circle.
@@ -64,7 +64,7 @@ pub struct TwinRowProps {
 
 /// Renders the row of a Byzantine node's second twin. The node's button is in the row above, and gets its clicks.
 #[component]
-pub fn TwinRow(TwinRowProps { node, area, disc, role, children }: &TwinRowProps) -> Html {
+pub(super) fn TwinRow(TwinRowProps { node, area, disc, role, children }: &TwinRowProps) -> Html {
     let element = use_row_area(*area, *disc);
     let id = node.id;
     let onclick = move |_: MouseEvent| {
@@ -110,7 +110,7 @@ fn parked_tile(Parked { area, name, is_missing, .. }: &Parked, row: Rect) -> Htm
 }
 
 /// Moves the focus to a node.
-pub fn focus_node(node: NodeId) {
+pub(super) fn focus_node(node: NodeId) {
     dom::focus(dom::find(&format!("#node-{}", node.0)));
 }
 
@@ -125,7 +125,7 @@ fn describe_part(row: &NodeRef, number: u32) {
 
 /// Renders a node's row, with the children as its log.
 #[component]
-pub fn Row(props: &RowProps) -> Html {
+pub(super) fn Row(props: &RowProps) -> Html {
     let cx = use_app_context();
     let element = use_row_area(props.area, props.disc);
     let slide = use_slide(&element, &props.sides, props.disc);

@@ -18,7 +18,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct RowsProps {
+pub(super) struct RowsProps {
     pub board: Rc<Board>,
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
@@ -44,7 +44,7 @@ pub struct RowsProps {
 
 /// The nodes whose rows are highlighted.
 #[derive(PartialEq)]
-pub struct Highlights {
+pub(super) struct Highlights {
     /// The node whose menu is open.
     pub with_menu: Option<NodeId>,
     /// The nodes that the learner picked as a prediction.
@@ -55,7 +55,7 @@ pub struct Highlights {
 
 /// Renders the rows. The Tab key stops at one node, and the arrow keys move to the others.
 #[component]
-pub fn Rows(props: &RowsProps) -> Html {
+pub(super) fn Rows(props: &RowsProps) -> Html {
     let RowsProps { board, cluster, logs, twins, pictures, highlights, tool, playing, table, .. } = props;
     let tab_stop = use_state_eq(|| NodeId(0));
     // The protocol's word for an epoch, such as "term". Protocol-specific content labels its own epochs.

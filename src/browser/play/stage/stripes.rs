@@ -18,7 +18,7 @@ const NOTCH_HEIGHT: u32 = 2;
 const MIN_SEPARATED_WIDTH: f64 = 5.0;
 
 #[derive(PartialEq, Properties)]
-pub struct StripesProps {
+pub(super) struct StripesProps {
     pub log: Rc<LogOverview>,
     pub segment: Segment,
     /// The number of the segment among those of the log.
@@ -29,7 +29,7 @@ pub struct StripesProps {
 
 /// Renders what one log has in a segment.
 #[component]
-pub fn Stripes(StripesProps { log, segment, number, width, problem }: &StripesProps) -> Html {
+pub(super) fn Stripes(StripesProps { log, segment, number, width, problem }: &StripesProps) -> Html {
     let Some(fill) = log.fills.get(*number) else { return html! {} };
     let shapes = match fill {
         Fill::Stripes(stripes) => stripe_shapes(stripes, width / stripes.len() as f64),

@@ -9,7 +9,7 @@ use consensus_views::protocols::words::DECIDES;
 use yew::prelude::*;
 
 /// Renders the column headings, with each round's tally of votes.
-pub fn headings(votes: &Votes) -> Html {
+pub(super) fn headings(votes: &Votes) -> Html {
     let heading = |(round, tally): &(u64, [usize; 2])| {
         html! {
             <div class="attempt" key={*round}>
@@ -28,7 +28,7 @@ pub fn headings(votes: &Votes) -> Html {
 }
 
 /// Renders a node's row: its vote in each round, and its decision.
-pub fn node_row(votes: &Votes, node: NodeId) -> Html {
+pub(super) fn node_row(votes: &Votes, node: NodeId) -> Html {
     let node_votes = &votes.votes[node.index()];
     let cell = |(column, vote): (usize, &Option<Vote>)| {
         let reason = vote.as_ref().and_then(|vote| vote.next);
@@ -64,7 +64,7 @@ pub fn node_row(votes: &Votes, node: NodeId) -> Html {
 }
 
 /// Renders the legend for the coin symbol, if any node has tossed a coin.
-pub fn notes(votes: &Votes) -> Html {
+pub(super) fn notes(votes: &Votes) -> Html {
     html! {
         <div class="lane notes">
             if votes.coins > 0 {

@@ -8,14 +8,14 @@ use consensus_stage::waves::{FittedLine, KindLabel, WaveLabels, WaveLine};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct WavesProps {
+pub(super) struct WavesProps {
     pub labels: WaveLabels,
     pub has_two_lines: bool,
 }
 
 /// Renders the lines. They change too often for a live region, so screen readers find them before the rows instead.
 #[component]
-pub fn Waves(WavesProps { labels, has_two_lines }: &WavesProps) -> Html {
+pub(super) fn Waves(WavesProps { labels, has_two_lines }: &WavesProps) -> Html {
     let element = use_node_ref();
     let space = use_available_space(&element);
     let is_pointed = labels.lines.iter().flatten().any(|line| line.is_pointed);

@@ -10,7 +10,7 @@ use consensus_views::protocols::work::{Chip, OpenWork, Work};
 use yew::prelude::*;
 
 /// Renders the open work of all nodes. Screen readers get a full description, including what is not drawn.
-pub fn render(board: &Board, work: &OpenWork) -> Html {
+pub(super) fn render(board: &Board, work: &OpenWork) -> Html {
     let node_work = |layout: &WorkArea| {
         html! {
             <>

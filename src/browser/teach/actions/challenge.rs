@@ -26,7 +26,7 @@ use consensus_teaching::homework::{Assignment, Source, Student};
 use std::rc::Rc;
 
 /// Marks the current event as the takeover, or removes the mark if it is already there.
-pub fn mark_takeover(cx: &AppContext) {
+pub(crate) fn mark_takeover(cx: &AppContext) {
     let now = Playback::of(cx).read(|session, _| session.world().events());
     let mark = Takeover { visit: cx.get::<ScreenState>().visit, event: now };
     let takeover = if marked_takeover(cx) == Some(now) { None } else { Some(mark) };
@@ -41,7 +41,7 @@ fn marked_takeover(cx: &AppContext) -> Option<u32> {
 
 /// Puts the current run into the draft `key`, or into a new challenge if there is no such draft, and opens the
 /// editor.
-pub fn make_challenge(cx: &AppContext, key: Option<Key>) {
+pub(crate) fn make_challenge(cx: &AppContext, key: Option<Key>) {
     Playback::of(cx).pause();
     let run = Playback::of(cx)
         .read(|session, _| Recording { cursor: Some(session.head().events().into()), ..session.recording() });
@@ -64,7 +64,7 @@ pub fn make_challenge(cx: &AppContext, key: Option<Key>) {
 }
 
 /// Opens the run of a challenge in the playground, at the moment at which students take over.
-pub fn open_draft_run(cx: &AppContext, key: Key, draft: &Draft) -> Result<(), ActionError> {
+pub(crate) fn open_draft_run(cx: &AppContext, key: Key, draft: &Draft) -> Result<(), ActionError> {
     let (run, takeover) = challenge::run_of(draft)?;
     let run = Recording { cursor: Some(takeover.into()), left_at_us: None, ..run };
     visit_with(cx, || {
@@ -78,7 +78,7 @@ pub fn open_draft_run(cx: &AppContext, key: Key, draft: &Draft) -> Result<(), Ac
 }
 
 /// Marks each draft whose challenge is in `file` as handed out.
-pub fn mark_handed_out(file: &Source) {
+pub(crate) fn mark_handed_out(file: &Source) {
     for (key, draft) in drafts::all() {
         let Some(challenge) = parse_challenge(&draft) else { continue };
         if file.assignments.contains(&Assignment::Challenge(challenge.into())) {
@@ -88,7 +88,7 @@ pub fn mark_handed_out(file: &Source) {
 }
 
 /// Opens a draft as a student would get it.
-pub fn try_challenge(cx: &AppContext, draft: &Draft) -> Result<(), ActionError> {
+pub(crate) fn try_challenge(cx: &AppContext, draft: &Draft) -> Result<(), ActionError> {
     let text = draft.text()?;
     courses::store_file(&text);
     begin_as(cx, Rc::new(Challenge::from_json(&text)?), Student::new(words::TRIAL_ID)?);

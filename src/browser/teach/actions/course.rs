@@ -46,7 +46,7 @@ fn parse_assignment(entry: Entry) -> Option<Assignment> {
 }
 
 /// Previews the course draft `key` as students will see it, starting at `destination`.
-pub async fn preview_course(cx: &AppContext, key: Key, destination: Destination) -> Result<(), ActionError> {
+pub(crate) async fn preview_course(cx: &AppContext, key: Key, destination: Destination) -> Result<(), ActionError> {
     let draft = actions::drafts::ready_to_save(key)?;
     let include_hints = false;
     let text = StudentsCopy::begin(&draft.file)?.text(include_hints)?;
@@ -55,14 +55,14 @@ pub async fn preview_course(cx: &AppContext, key: Key, destination: Destination)
 
 /// Opens the handout screen for the homework of the built-in lecture plan at `address`. The homework is the plan's
 /// practice set, so that each student submits one link and gets one mark.
-pub async fn hand_out_homework(cx: &AppContext, address: &str) -> Result<(), ActionError> {
+pub(crate) async fn hand_out_homework(cx: &AppContext, address: &str) -> Result<(), ActionError> {
     let plan = json::parse(courses::fetch(address).await?.as_bytes())?;
     let practice_set = &plan[Part::Practice.field()][0];
     open_handout_screen(cx, &practice_set.to_string()).await
 }
 
 /// Opens a collection in the course editor, with a warning if some of its items have no solutions.
-pub fn edit_course(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+pub(crate) fn edit_course(cx: &AppContext, text: &str) -> Result<(), ActionError> {
     let key = store_course_draft(text)?;
     let contents = drafts::read(key).map(|draft| Outline::read(&draft)).unwrap_or_default();
     let handouts = contents.entries().filter(|entry| entry.is_handout()).count();
@@ -84,7 +84,7 @@ fn store_course_draft(text: &str) -> Result<Key, ActionError> {
 }
 
 /// Opens the editor with a copy of the challenge, lesson or course at `address`.
-pub async fn edit_copy(cx: &AppContext, address: &str) -> Result<(), ActionError> {
+pub(crate) async fn edit_copy(cx: &AppContext, address: &str) -> Result<(), ActionError> {
     let text = courses::fetch(address).await?;
     let Draft { kind, file, .. } = Draft::from_file(&text)?;
     match kind {

@@ -48,12 +48,12 @@ pub(super) fn ready_to_save(key: Key) -> Result<Draft, ActionError> {
 }
 
 /// Stores a draft, unless one with the same content exists, and opens its editor.
-pub fn open_draft(cx: &AppContext, draft: Draft) {
+pub(crate) fn open_draft(cx: &AppContext, draft: Draft) {
     navigate(cx, Page::Draft(drafts::add_or_reuse(draft).to_string()));
 }
 
 /// Downloads the lecturer's copy of a draft, which includes the solutions. Returns the file's name and text.
-pub fn download_lecturer_copy(key: Key) -> Result<(String, String), ActionError> {
+pub(crate) fn download_lecturer_copy(key: Key) -> Result<(String, String), ActionError> {
     let draft = ready_to_save(key)?;
     // Only the lecturer's own challenges count. A built-in one or a students' copy cannot become a draft.
     let has_solution = |entry: &Entry| entry.to_draft().is_some_and(|item| item.kind == Kind::Challenge);
@@ -66,7 +66,7 @@ pub fn download_lecturer_copy(key: Key) -> Result<(String, String), ActionError>
 
 /// Downloads the lecturer's copy as a backup, because browser storage can be lost, and then opens the screen that
 /// exports the students' copy.
-pub async fn hand_out_draft(cx: &AppContext, key: Key) -> Result<(), ActionError> {
+pub(crate) async fn hand_out_draft(cx: &AppContext, key: Key) -> Result<(), ActionError> {
     let draft = ready_to_save(key)?;
     if draft.kind == Kind::Challenge {
         // Only the validation is needed here.
@@ -77,20 +77,20 @@ pub async fn hand_out_draft(cx: &AppContext, key: Key) -> Result<(), ActionError
 }
 
 /// Opens the authoring toolbar with this state, or closes it for `None`.
-pub fn set_authoring(cx: &AppContext, authoring: Option<Authoring>) {
+pub(crate) fn set_authoring(cx: &AppContext, authoring: Option<Authoring>) {
     storage::write_in_tab(TOOLBAR_KEY, if authoring.is_some() { "on" } else { "off" });
     cx.update(|teach: &mut TeachState| teach.authoring = authoring);
     close_overlay(cx);
 }
 
 /// Navigates to the playground with the authoring toolbar open.
-pub fn begin_authoring(cx: &AppContext) {
+pub(crate) fn begin_authoring(cx: &AppContext) {
     set_authoring(cx, Some(Authoring::default()));
     navigate(cx, Route::default());
 }
 
 /// Opens the screen that exports the students' copy of a file.
-pub async fn open_handout_screen(cx: &AppContext, text: &str) -> Result<(), ActionError> {
+pub(crate) async fn open_handout_screen(cx: &AppContext, text: &str) -> Result<(), ActionError> {
     let hints_by_default = false;
     show_handout(cx, text, None, hints_by_default).await
 }

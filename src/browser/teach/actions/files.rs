@@ -103,7 +103,7 @@ fn marking_candidates(course: &courses::Course) -> Vec<Assignment> {
 
 /// Opens any file for a lecturer, in its editor if it has one. On the *Marking* page, makes the file's assignments
 /// available for marking instead.
-pub async fn open_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
+pub(crate) async fn open_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
     let Some(text) = extract_json(bytes).await? else { return open_course_file(cx, bytes).await };
     input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
     let file = json::parse(text.as_bytes())?;
@@ -179,7 +179,7 @@ async fn open_submissions(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionErr
 }
 
 /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or a table of students' submissions.
-pub async fn open_course_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
+pub(crate) async fn open_course_file(cx: &AppContext, bytes: &[u8]) -> Result<(), ActionError> {
     let text = input::text(bytes)?;
     set_notice(cx, None);
     if !json::resembles(&text) {
@@ -219,7 +219,7 @@ fn import_progress(cx: &AppContext, text: &str) -> Result<(), ActionError> {
 }
 
 /// Opens a lesson, a challenge or a practice set and returns `None`. Any other document is returned unopened.
-pub fn open_if_activity(cx: &AppContext, text: &str) -> Result<Option<Document>, ActionError> {
+pub(crate) fn open_if_activity(cx: &AppContext, text: &str) -> Result<Option<Document>, ActionError> {
     if json::parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
         visit_with(cx, || open_practice_set(cx, text).unwrap_or(Ok(())))?;
         return Ok(None);

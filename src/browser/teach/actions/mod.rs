@@ -1,7 +1,7 @@
 //! A lecturer's actions.
 
-pub mod challenge;
-pub mod course;
-pub mod drafts;
-pub mod files;
-pub mod steps;
+pub(crate) mod challenge;
+pub(crate) mod course;
+pub(crate) mod drafts;
+pub(crate) mod files;
+pub(crate) mod steps;

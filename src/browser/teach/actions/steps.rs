@@ -24,7 +24,7 @@ use serde_json::Value;
 use std::rc::Rc;
 
 /// Opens a dialog with suggested questions about the current event, or shows why a lesson cannot use this run.
-pub fn ask_here(cx: &AppContext) {
+pub(crate) fn ask_here(cx: &AppContext) {
     if let Some(planning) = plan_run(cx, |player| Offer::at(player.session(), player.shown())) {
         return defer(cx, planning, ask_here);
     }
@@ -53,7 +53,7 @@ pub fn ask_here(cx: &AppContext) {
 }
 
 /// Adds a slide that begins at the current moment.
-pub fn add_slide(cx: &AppContext) {
+pub(crate) fn add_slide(cx: &AppContext) {
     if let Some(planning) = plan_run(cx, |player| slide::new(player.session(), player.shown())) {
         return defer(cx, planning, add_slide);
     }
@@ -63,7 +63,7 @@ pub fn add_slide(cx: &AppContext) {
 }
 
 /// Adds a step or a slide to `draft`, or to a new draft for `None`, and opens the dialog for editing its text.
-pub fn add_part(cx: &AppContext, kind: Kind, draft: Option<Key>, part: Value) {
+pub(crate) fn add_part(cx: &AppContext, kind: Kind, draft: Option<Key>, part: Value) {
     let Some(key) = draft else {
         let file = if kind == Kind::Lesson { lesson::new(part, dom::random_seed()) } else { slide::deck(part) };
         let key = drafts::add(Draft::new(kind, file));
@@ -77,7 +77,7 @@ pub fn add_part(cx: &AppContext, kind: Kind, draft: Option<Key>, part: Value) {
 }
 
 /// Reorders the steps or slides of a draft. `order` lists their indices; those not listed are removed.
-pub fn arrange_parts(key: Key, order: &[usize]) -> Result<(), LessonStepError> {
+pub(crate) fn arrange_parts(key: Key, order: &[usize]) -> Result<(), LessonStepError> {
     let Some(Draft { kind, file, .. }) = drafts::read(key) else { return Ok(()) };
     let file = if kind == Kind::Lesson { lesson::arranged(&file, order)? } else { slide::arranged(&file, order) };
     edit_draft(key, None, |draft| draft.file = file);
@@ -85,7 +85,7 @@ pub fn arrange_parts(key: Key, order: &[usize]) -> Result<(), LessonStepError> {
 }
 
 /// Previews a step or a slide as students will see it. Fails if the draft is invalid.
-pub async fn show_part(cx: &AppContext, key: Key, index: usize) -> Result<(), ActionError> {
+pub(crate) async fn show_part(cx: &AppContext, key: Key, index: usize) -> Result<(), ActionError> {
     let Some(draft) = drafts::read(key) else { return Ok(()) };
     let find_error = if draft.kind == Kind::Lesson { texts::lesson_mistake } else { texts::deck_mistake };
     if let Some(message) = find_error(&draft.file) {

@@ -57,14 +57,14 @@ impl EditContext {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct EditorProps {
+pub(super) struct EditorProps {
     /// The key under which the draft is stored.
     pub number: Key,
     pub draft: Rc<Draft>,
 }
 
 #[component]
-pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
+pub(super) fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
     let cx = use_app_context();
     use_storage();
     let key = *number;

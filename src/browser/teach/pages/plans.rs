@@ -19,14 +19,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct PlansProps {
+pub(crate) struct PlansProps {
     /// The list, a plan, or the handout of a plan.
     pub page: Page,
 }
 
 /// Loads what the page needs, and shows it.
 #[component]
-pub fn Plans(PlansProps { page }: &PlansProps) -> Html {
+pub(crate) fn Plans(PlansProps { page }: &PlansProps) -> Html {
     let cx = use_app_context();
     let loaded = use_state(|| None::<(Page, Html)>);
     let setter = loaded.setter();

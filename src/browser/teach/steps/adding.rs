@@ -20,7 +20,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// Renders the authoring toolbar's buttons for adding a question and a slide.
-pub fn buttons(cx: &AppContext) -> Html {
+pub(crate) fn buttons(cx: &AppContext) -> Html {
     html! {
         <>
             <button type="button" class="tool" id="ask-here" aria-haspopup="dialog"
@@ -36,7 +36,7 @@ pub fn buttons(cx: &AppContext) -> Html {
 }
 
 /// Renders the dialog in which the lecturer picks a question.
-pub fn ask(cx: &AppContext, offer: &Offer) -> Html {
+pub(crate) fn ask(cx: &AppContext, offer: &Offer) -> Html {
     let card = |step: &Value, content: Html| {
         let onclick =
             cx.on_with(step.clone(), |cx, step| add_part(cx, Kind::Lesson, drafts::latest(Kind::Lesson), step));
@@ -67,7 +67,7 @@ pub fn ask(cx: &AppContext, offer: &Offer) -> Html {
 }
 
 /// Renders the dialog for editing the part that was just added at `index`.
-pub fn added(key: Key, index: usize) -> Html {
+pub(crate) fn added(key: Key, index: usize) -> Html {
     drafts::read(key)
         .map(|draft| html! { <AddedDialog key={key} draft_key={key} {index} {draft} /> })
         .into_iter()

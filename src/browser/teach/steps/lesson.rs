@@ -13,7 +13,7 @@ use yew::prelude::*;
 const MAX_MINUTES: usize = 60;
 
 /// Renders the editor for the draft stored under `key`, whose JSON is `file`.
-pub fn editor(key: Key, file: &Value) -> Html {
+pub(crate) fn editor(key: Key, file: &Value) -> Html {
     let form = Callback::from(move |(file, index)| html! { <StepForm draft={key} {file} {index} /> });
     html! {
         <>
@@ -68,7 +68,7 @@ fn takeaways(key: Key, file: &Value) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct StepFormProps {
+pub(super) struct StepFormProps {
     pub draft: Key,
     pub file: Value,
     pub index: usize,
@@ -76,7 +76,7 @@ pub struct StepFormProps {
 
 /// Renders the text fields of the step at `index`, and the correct answer if the step is a question.
 #[component]
-pub fn StepForm(StepFormProps { draft, file, index }: &StepFormProps) -> Html {
+pub(super) fn StepForm(StepFormProps { draft, file, index }: &StepFormProps) -> Html {
     let step = lesson::steps(file).get(*index).unwrap_or(&Value::Null);
     // The skeleton omits the texts, so typing does not recompute the answer.
     let answer = use_memo((lesson::skeleton(file), *index), |(skeleton, index)| lesson::right_answer(skeleton, *index));

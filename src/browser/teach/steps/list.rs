@@ -12,7 +12,7 @@ use serde_json::Value;
 use yew::prelude::*;
 
 /// The accessors and labels that differ between steps and slides.
-pub struct PartKind {
+pub(super) struct PartKind {
     pub parts_of: fn(&Value) -> &[Value],
     pub find_error: fn(&Value) -> Option<String>,
     /// Returns a part's type and title, for its row in the list.
@@ -26,7 +26,7 @@ pub struct PartKind {
 }
 
 impl PartKind {
-    pub fn of(kind: Kind) -> PartKind {
+    pub(super) fn of(kind: Kind) -> PartKind {
         match kind {
             Kind::Lesson => PartKind {
                 parts_of: lesson::steps,
@@ -55,7 +55,7 @@ impl PartKind {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct PartListProps {
+pub(super) struct PartListProps {
     pub draft: Key,
     pub kind: Kind,
     pub file: Value,
@@ -162,7 +162,7 @@ impl Controls {
 }
 
 #[component]
-pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListProps) -> Html {
+pub(super) fn PartList(PartListProps { draft, kind, file, form, children }: &PartListProps) -> Html {
     let cx = use_app_context();
     let part_kind = PartKind::of(*kind);
     let parts = (part_kind.parts_of)(file);

@@ -5,6 +5,6 @@ mod lesson;
 mod list;
 mod slides;
 
-pub use adding::{added, ask, buttons};
-pub use lesson::editor as lesson_editor;
-pub use slides::editor as slides_editor;
+pub(crate) use adding::{added, ask, buttons};
+pub(crate) use lesson::editor as lesson_editor;
+pub(crate) use slides::editor as slides_editor;

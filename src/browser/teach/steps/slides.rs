@@ -22,7 +22,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders the editor for the draft stored under `key`, whose JSON is `file`.
-pub fn editor(cx: &AppContext, key: Key, file: &Value) -> Html {
+pub(crate) fn editor(cx: &AppContext, key: Key, file: &Value) -> Html {
     let form = Callback::from(move |(file, index)| html! { <SlideForm draft={key} {file} {index} /> });
     let add_plain = cx.on_with(key, |cx, key| add_part(cx, Kind::Slides, Some(key), new_plain_slide()));
     html! {
@@ -40,7 +40,7 @@ pub fn editor(cx: &AppContext, key: Key, file: &Value) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct SlideFormProps {
+pub(super) struct SlideFormProps {
     pub draft: Key,
     pub file: Value,
     pub index: usize,
@@ -48,7 +48,7 @@ pub struct SlideFormProps {
 
 /// Renders the form for the slide at `index`: its caption, and either its range and stops or its plain content.
 #[component]
-pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html {
+pub(super) fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html {
     let key = *draft;
     let entry = slide::slides(file).get(*index).unwrap_or(&Value::Null);
     let link = SlideFile::read(entry).link;

@@ -20,7 +20,7 @@ use yew::prelude::*;
 const TASK_TAB: usize = 0;
 
 /// A snapshot of the workbench. Every change creates a new one, so comparing pointers is enough.
-pub struct SharedWorkbench(pub Rc<Workbench>);
+pub(super) struct SharedWorkbench(pub Rc<Workbench>);
 
 impl PartialEq for SharedWorkbench {
     fn eq(&self, other: &SharedWorkbench) -> bool {
@@ -29,12 +29,12 @@ impl PartialEq for SharedWorkbench {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct CodeProps {
+pub(super) struct CodeProps {
     pub bench: SharedWorkbench,
 }
 
 #[component]
-pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
+pub(super) fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
     let cx = use_app_context();
     let storage_revision = use_storage();
     use_effect_with(storage_revision, {

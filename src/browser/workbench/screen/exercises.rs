@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// Renders a card for each exercise, cards for free coding and for auditing a log, and a button to open an exercise
 /// file.
-pub fn page(cx: &AppContext) -> Html {
+pub(crate) fn page(cx: &AppContext) -> Html {
     let exercise_card = |(number, CatalogueEntry { id, title, summary, .. }): (usize, &CatalogueEntry)| {
         let passed_suffix = if Work::of(id).pass.is_some() { words::PASSED } else { "" };
         card(Destination::Workbench(id.clone()).into(), &format!("{number}. {title}{passed_suffix}"), summary)

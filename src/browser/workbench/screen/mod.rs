@@ -2,9 +2,9 @@
 //! at the top, the code is on the left, and the running cluster (the *stage*) and its steps are on the right.
 
 mod code;
-pub mod exercises;
+pub(crate) mod exercises;
 mod steps;
-pub mod templates;
+pub(crate) mod templates;
 
 use super::actions::{check_code, take_offer};
 use super::model::Workbench;
@@ -28,14 +28,14 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 #[derive(PartialEq, Properties)]
-pub struct WorkbenchScreenProps {
+pub(crate) struct WorkbenchScreenProps {
     pub stage: Html,
     pub by_hand: bool,
 }
 
 /// Renders the screen. `by_hand` is true if messages are waiting for the user to deliver them manually.
 #[component]
-pub fn WorkbenchScreen(WorkbenchScreenProps { stage, by_hand }: &WorkbenchScreenProps) -> Html {
+pub(crate) fn WorkbenchScreen(WorkbenchScreenProps { stage, by_hand }: &WorkbenchScreenProps) -> Html {
     let cx = &use_app_context();
     let workbench = use_store_value::<WorkbenchState>();
     use_storage();

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// Renders the steps around the current one, and tells the code editor which handler ran last.
 #[component]
-pub fn StepList() -> Html {
+pub(crate) fn StepList() -> Html {
     let cx = use_app_context();
     let run = use_run();
     let list = use_node_ref();

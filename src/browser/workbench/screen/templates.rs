@@ -30,7 +30,7 @@ fn card(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
 }
 
 /// Renders a card for the exercise's starter code, for each template and for each saved version.
-pub fn dialog(cx: &AppContext, bench: &Workbench) -> Html {
+pub(crate) fn dialog(cx: &AppContext, bench: &Workbench) -> Html {
     let task = &bench.task;
     let Work { earlier, pass, .. } = Work::of(&bench.task.key);
     let load_on_click = |code: String, trust| {

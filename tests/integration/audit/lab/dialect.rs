@@ -10,7 +10,7 @@ const NAMES: [(&str, &str); 4] =
 
 /// Applies each of these changes at random: terms start at 0, indices start at 0, fields have other names, and callers
 /// add a field to replies. Commit lines still count from 1.
-pub fn translate(lines: &mut [String], random: &mut Random) {
+pub(super) fn translate(lines: &mut [String], random: &mut Random) {
     let mut zero_based_fields = Vec::new();
     let mut chance = || random.below(5) == 0;
     let (terms_from_0, entries_from_0, has_custom_names, fills_replies) = (chance(), chance(), chance(), chance());

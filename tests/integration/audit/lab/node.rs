@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mistake {
+pub(super) enum Mistake {
     VotesTwice,
     ForgetsVote,
     ForgetsTerm,
@@ -22,7 +22,7 @@ pub enum Mistake {
 
 /// What a program writes into the term of a reply.
 #[derive(Clone, Copy, Debug)]
-pub enum ReplyTerm {
+pub(super) enum ReplyTerm {
     Current,
     /// The term from before the request.
     Old,
@@ -31,13 +31,13 @@ pub enum ReplyTerm {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub struct Entry {
+pub(super) struct Entry {
     term: i64,
     command: u64,
 }
 
 #[derive(Clone)]
-pub enum Request {
+pub(super) enum Request {
     Vote {
         last: (i64, i64),
     },
@@ -53,20 +53,20 @@ pub enum Request {
 }
 
 /// A request with its term.
-pub type Args = (i64, Request);
+pub(super) type Args = (i64, Request);
 /// A reply's term, and its `success` or `voteGranted` flag.
-pub type Reply = (i64, bool);
+pub(super) type Reply = (i64, bool);
 
 /// The persistent state. The log keeps the entries of the snapshot, but the node does not look at them.
 #[derive(Clone, Default)]
-pub struct Disk {
+pub(super) struct Disk {
     term: i64,
     vote: Option<usize>,
     log: Vec<Entry>,
     snapshot: i64,
 }
 
-pub struct Node {
+pub(super) struct Node {
     me: usize,
     pub disk: Disk,
     mistake: Option<Mistake>,
@@ -79,7 +79,7 @@ pub struct Node {
 }
 
 impl Node {
-    pub fn new(me: usize, size: usize, mut disk: Disk, mistake: Option<Mistake>, reply_term: ReplyTerm) -> Node {
+    pub(super) fn new(me: usize, size: usize, mut disk: Disk, mistake: Option<Mistake>, reply_term: ReplyTerm) -> Node {
         match mistake {
             Some(Mistake::ForgetsVote) => disk.vote = None,
             Some(Mistake::ForgetsTerm) => (disk.term, disk.vote) = (disk.log.last().map_or(0, |last| last.term), None),
@@ -109,22 +109,22 @@ impl Node {
         }
     }
 
-    pub fn campaign(&mut self) -> Args {
+    pub(super) fn campaign(&mut self) -> Args {
         self.observe(self.disk.term + 1);
         (self.disk.vote, self.votes) = (Some(self.me), Some(1));
         (self.disk.term, Request::Vote { last: self.entry_id(self.last()) })
     }
 
-    pub fn propose(&mut self, command: u64) {
+    pub(super) fn propose(&mut self, command: u64) {
         self.disk.log.push(Entry { term: self.disk.term, command });
     }
 
-    pub fn compact(&mut self) {
+    pub(super) fn compact(&mut self) {
         self.disk.snapshot = self.disk.snapshot.max(self.commit.min(self.last()));
     }
 
     /// Returns the leader's next request to `peer`, with at most `batch` entries.
-    pub fn replicate(&self, peer: usize, batch: usize) -> Args {
+    pub(super) fn replicate(&self, peer: usize, batch: usize) -> Args {
         let (previous, log) = ((self.next[peer] - 1).min(self.last()), &self.disk.log);
         if previous < self.disk.snapshot {
             return (self.disk.term, Request::Snapshot { log: log[..self.disk.snapshot as usize].to_vec() });
@@ -133,7 +133,7 @@ impl Node {
         (self.disk.term, Request::Append { previous: self.entry_id(previous), entries, commit: self.commit })
     }
 
-    pub fn handle(&mut self, from: usize, (term, request): &Args) -> Reply {
+    pub(super) fn handle(&mut self, from: usize, (term, request): &Args) -> Reply {
         let old = self.disk.term;
         self.observe(*term);
         let is_current = *term == self.disk.term;
@@ -190,7 +190,7 @@ impl Node {
         true
     }
 
-    pub fn handle_reply(&mut self, peer: usize, (term, request): &Args, (reply_term, success): Reply) {
+    pub(super) fn handle_reply(&mut self, peer: usize, (term, request): &Args, (reply_term, success): Reply) {
         self.observe(reply_term);
         let (size, is_current) = (self.next.len(), *term == self.disk.term);
         let end = match request {
@@ -221,7 +221,7 @@ impl Node {
 }
 
 /// Returns the type and the fields of a request, or of its reply.
-pub fn describe((term, request): &Args, reply: Option<Reply>) -> (&'static str, Value) {
+pub(super) fn describe((term, request): &Args, reply: Option<Reply>) -> (&'static str, Value) {
     match (request, reply) {
         (Request::Vote { last }, None) => {
             ("RequestVoteArgs", json!({"Term": term, "LastLogIndex": last.1, "LastLogTerm": last.0}))

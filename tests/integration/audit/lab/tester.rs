@@ -13,7 +13,7 @@ const TIMEOUT: u64 = 30;
 
 /// How a program behaves and logs.
 #[derive(Clone, Copy, Debug)]
-pub struct Style {
+pub(super) struct Style {
     pub mistake: Option<Mistake>,
     pub reply_term: ReplyTerm,
     /// Whether lines carry the ids `call`, `life` (the node's incarnation) and `cluster`.
@@ -34,7 +34,7 @@ pub struct Style {
 }
 
 impl Style {
-    pub fn random(random: &mut Random) -> Style {
+    pub(super) fn random(random: &mut Random) -> Style {
         let mut pick = |count: u64| random.below(count) as usize;
         Style {
             mistake: None,
@@ -101,7 +101,7 @@ struct Tester {
     lines: Vec<String>,
 }
 
-pub fn run(style: Style, tests: usize, random: Random) -> Vec<String> {
+pub(super) fn run(style: Style, tests: usize, random: Random) -> Vec<String> {
     let (instances, running, is_connected, sizes, lines) = Default::default();
     let steps = BTreeMap::new();
     let mut tester = Tester {

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use test_support::paxos_tla::{Action, Message, Variables, Vote};
 
 /// The state of the instances during a run.
-pub struct MultiPaxosMapping {
+pub(super) struct MultiPaxosMapping {
     /// The instances from slot 1 on. The last one has no proposal, and stands for all later slots as well.
     slots: Vec<Instance>,
     promises: Promises,
@@ -24,7 +24,7 @@ pub struct MultiPaxosMapping {
 }
 
 impl MultiPaxosMapping {
-    pub fn new(nodes: u8) -> Self {
+    pub(super) fn new(nodes: u8) -> Self {
         let (promises, widenings) = Default::default();
         let chosen = vec![0; nodes.into()];
         MultiPaxosMapping { slots: vec![Instance::new(nodes)], promises, chosen, wiped: 0, widenings }

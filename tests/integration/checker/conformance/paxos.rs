@@ -14,11 +14,11 @@ use test_support::paxos_tla::{Action, Message, Variables, Vote};
 
 /// The promises that proposers have received: by node and ballot, a bit for each acceptor.
 #[derive(Default)]
-pub struct Promises(BTreeMap<(u8, u16), u8>);
+pub(super) struct Promises(BTreeMap<(u8, u16), u8>);
 
 impl Promises {
     /// Notes the message of `handler` if it is a promise.
-    pub fn note(&mut self, handler: &Handler<'_>) -> Checked {
+    pub(super) fn note(&mut self, handler: &Handler<'_>) -> Checked {
         if let Some(promise) = handler.received.filter(|message| message.kind == "Promise") {
             *self.0.entry((promise.to, promise.number("bal")?)).or_default() |= 1 << promise.from;
         }
@@ -26,25 +26,25 @@ impl Promises {
     }
 
     /// Returns the acceptors whose promise of `ballot` has reached `node`.
-    pub fn of(&self, node: u8, ballot: u16) -> u8 {
+    pub(super) fn of(&self, node: u8, ballot: u16) -> u8 {
         self.0.get(&(node, ballot)).copied().unwrap_or(0)
     }
 }
 
 /// Reads the fields `bal` and `val`.
-pub fn read_vote(fields: &Json, values: &Values) -> Checked<Vote> {
+pub(super) fn read_vote(fields: &Json, values: &Values) -> Checked<Vote> {
     Ok(Vote { ballot: number(&fields["bal"])?, value: values.number(&fields["val"])? })
 }
 
 /// Checks that `nack` rejects a request below `promised`.
-pub fn check_nack(nack: &Sent<'_>, request: Sent<'_>, promised: u16) -> Checked {
+pub(super) fn check_nack(nack: &Sent<'_>, request: Sent<'_>, promised: u16) -> Checked {
     let ballot = request.number("bal")?;
     require(ballot < promised, || format!("ballot {ballot} is rejected without a higher promise"))?;
     nack.has(json!({"bal": ballot, "maxBal": promised}))
 }
 
 /// The state of the specification during a run.
-pub struct PaxosMapping {
+pub(super) struct PaxosMapping {
     instance: Instance,
     owners: BallotOwners,
     promises: Promises,
@@ -53,7 +53,7 @@ pub struct PaxosMapping {
 }
 
 impl PaxosMapping {
-    pub fn new(scenario: &Scenario) -> Self {
+    pub(super) fn new(scenario: &Scenario) -> Self {
         let owners = BallotOwners::read(&scenario.setup()).expect("the settings of a run");
         PaxosMapping { instance: Instance::new(scenario.nodes), owners, promises: Promises::default(), decided: 0 }
     }

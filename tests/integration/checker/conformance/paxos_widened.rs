@@ -9,7 +9,7 @@ use test_support::paxos_tla::{ACCEPTORS, Action, Message, Paxos, Rule, VALUES, V
 
 /// One instance of Paxos.
 #[derive(Clone, Debug, Hash)]
-pub struct Instance {
+pub(super) struct Instance {
     /// `maxBal` and the vote of each acceptor.
     acceptors: SmallVec<[(u16, Vote); 3]>,
     /// `msgs`, in ascending order.
@@ -62,7 +62,7 @@ impl Variables for Instance {
 
 /// A step of the specification, or of a widening.
 #[derive(Clone, Copy, Debug)]
-pub enum Step {
+pub(super) enum Step {
     Specified(Action),
     /// An acceptor sends a 1b message for the ballot that it has already promised, with its present vote.
     PromiseAgain {
@@ -79,7 +79,7 @@ pub enum Step {
 
 impl Instance {
     /// Creates the initial state.
-    pub fn new(acceptors: u8) -> Self {
+    pub(super) fn new(acceptors: u8) -> Self {
         Instance { acceptors: smallvec![(0, Vote::default()); acceptors.into()], messages: Vec::new() }
     }
 
@@ -95,12 +95,12 @@ impl Instance {
     }
 
     /// Returns whether `value` is chosen in some ballot.
-    pub fn has_chosen(&self, value: u16) -> bool {
+    pub(super) fn has_chosen(&self, value: u16) -> bool {
         self.proposals().any(|vote| vote.value == value && self.is_chosen(vote))
     }
 
     /// Returns whether the last vote of `acceptor` is for `value`.
-    pub fn holds(&self, acceptor: u8, value: u16) -> bool {
+    pub(super) fn holds(&self, acceptor: u8, value: u16) -> bool {
         self.vote(acceptor).ballot > 0 && self.vote(acceptor).value == value
     }
 
@@ -118,7 +118,7 @@ impl Instance {
     }
 
     /// Takes `step` if it is enabled.
-    pub fn take(&mut self, step: Step) -> Checked {
+    pub(super) fn take(&mut self, step: Step) -> Checked {
         require(self.allows(step), || format!("{step:?} is not enabled"))?;
         match step {
             Step::Specified(action) => self.apply(action),
@@ -130,7 +130,7 @@ impl Instance {
 }
 
 /// The specification over an [`Instance`], for a search.
-pub struct Widened {
+pub(super) struct Widened {
     pub ballots: u16,
     pub has_widenings: bool,
 }

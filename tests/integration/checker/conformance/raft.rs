@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 const RESET_RULE: &str = "FOLLOWER_LOST_LOG";
 
 /// The state of the specification during a run.
-pub struct RaftMapping {
+pub(super) struct RaftMapping {
     state: State,
     /// By the id of each message of the run: the specification's messages that it stands for.
     parts: BTreeMap<u64, Vec<Message>>,
@@ -39,7 +39,7 @@ fn rejection(server: &Server, request: &Sent<'_>) -> Checked<Json> {
 }
 
 impl RaftMapping {
-    pub fn new(nodes: u8) -> Self {
+    pub(super) fn new(nodes: u8) -> Self {
         RaftMapping { state: State::new(nodes), parts: BTreeMap::new(), widenings: BTreeMap::new() }
     }
 

@@ -9,7 +9,7 @@ use smallvec::SmallVec;
 /// The specification, with the bounds of a search. Clients send one value, because index and term identify an entry as
 /// long as Election Safety holds.
 #[derive(Clone, Copy, Debug)]
-pub struct Raft {
+pub(super) struct Raft {
     pub servers: u8,
     /// The number of terms after the initial one.
     pub terms: u16,
@@ -22,7 +22,7 @@ pub struct Raft {
 
 /// A state, and what the properties need to know of its past.
 #[derive(Clone, Debug, Hash)]
-pub struct History {
+pub(super) struct History {
     state: State,
     /// By term: the number of times that a server has become its leader.
     elections: [u8; 8],

@@ -6,16 +6,16 @@
 use smallvec::{SmallVec, smallvec};
 
 /// The maximum number of servers that a state can store.
-pub const MAX_SERVERS: usize = 7;
+pub(super) const MAX_SERVERS: usize = 7;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Entry {
+pub(super) struct Entry {
     pub term: u16,
     pub value: u16,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Message {
+pub(super) struct Message {
     pub from: u8,
     pub to: u8,
     pub term: u16,
@@ -24,7 +24,7 @@ pub struct Message {
 
 /// The type of a message, with its own fields. A request carries at most one entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Body {
+pub(super) enum Body {
     VoteRequest { last_term: u16, last_index: u16 },
     VoteResponse { granted: bool },
     AppendRequest { prev_index: u16, prev_term: u16, entry: Option<Entry>, commit: u16 },
@@ -32,7 +32,7 @@ pub enum Body {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Role {
+pub(super) enum Role {
     #[default]
     Follower,
     Candidate,
@@ -41,7 +41,7 @@ pub enum Role {
 
 /// The variables of one server.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Server {
+pub(super) struct Server {
     pub term: u16,
     pub role: Role,
     pub voted_for: Option<u8>,
@@ -56,21 +56,21 @@ pub struct Server {
 }
 
 impl Server {
-    pub fn last_index(&self) -> u16 {
+    pub(super) fn last_index(&self) -> u16 {
         self.log.len() as u16
     }
 
-    pub fn entry(&self, index: u16) -> Option<Entry> {
+    pub(super) fn entry(&self, index: u16) -> Option<Entry> {
         self.log.get(usize::from(index.checked_sub(1)?)).copied()
     }
 
     /// Returns the term of the entry at `index`, or 0 if there is none.
-    pub fn term_at(&self, index: u16) -> u16 {
+    pub(super) fn term_at(&self, index: u16) -> u16 {
         self.entry(index).map_or(0, |entry| entry.term)
     }
 
     /// Returns the last term and the last index of the log. Votes compare these pairs.
-    pub fn log_end(&self) -> (u16, u16) {
+    pub(super) fn log_end(&self) -> (u16, u16) {
         (self.term_at(self.last_index()), self.last_index())
     }
 
@@ -81,7 +81,7 @@ impl Server {
 
 /// An action of the specification, or a widening. The first `u8` is the server that acts.
 #[derive(Clone, Copy, Debug)]
-pub enum Action {
+pub(super) enum Action {
     Restart(u8),
     Timeout(u8),
     RequestVote(u8, u8),
@@ -111,7 +111,7 @@ pub enum Action {
 
 impl Action {
     /// Returns the name of the action if it is a widening.
-    pub fn widening(self) -> Option<&'static str> {
+    pub(super) fn widening(self) -> Option<&'static str> {
         match self {
             Action::AppendFrom { .. } => Some("AppendFrom"),
             Action::LearnTerm(..) => Some("LearnTerm"),
@@ -125,7 +125,7 @@ impl Action {
 
 /// All variables.
 #[derive(Clone, Debug, Hash)]
-pub struct State {
+pub(super) struct State {
     pub servers: SmallVec<[Server; 3]>,
     /// The bag of messages, in ascending order.
     pub messages: SmallVec<[Message; 3]>,
@@ -133,11 +133,11 @@ pub struct State {
 
 impl State {
     /// Creates the initial state.
-    pub fn new(servers: u8) -> Self {
+    pub(super) fn new(servers: u8) -> Self {
         State { servers: smallvec![Server::default(); servers.into()], messages: SmallVec::new() }
     }
 
-    pub fn server(&self, id: u8) -> &Server {
+    pub(super) fn server(&self, id: u8) -> &Server {
         &self.servers[usize::from(id)]
     }
 
@@ -150,7 +150,7 @@ impl State {
     }
 
     /// Returns whether `action` is enabled.
-    pub fn allows(&self, action: Action) -> bool {
+    pub(super) fn allows(&self, action: Action) -> bool {
         let leads = |id| self.server(id).role == Role::Leader;
         let is_candidate = |id| self.server(id).role == Role::Candidate;
         let is_sent = |message| self.messages.binary_search(&message).is_ok();
@@ -178,7 +178,7 @@ impl State {
     }
 
     /// Takes `action`, which must be enabled. Returns the message that it sends.
-    pub fn apply(&mut self, action: Action) -> Option<Message> {
+    pub(super) fn apply(&mut self, action: Action) -> Option<Message> {
         match action {
             Action::Restart(id) => {
                 let Server { term, voted_for, log, .. } = std::mem::take(self.server_mut(id));

@@ -16,7 +16,7 @@ const CRASHES: usize = 4;
 
 /// Returns whether `scenario` avoids what the specifications lack: snapshots, leases, membership changes and Byzantine
 /// nodes.
-pub fn is_within_scope(scenario: &Scenario) -> bool {
+pub(super) fn is_within_scope(scenario: &Scenario) -> bool {
     let is_outside = |name: &str| matches!(name, "snapshot_every" | "lease_reads" | "initial_members" | "liars");
     let changes_members = |step: &Step| match &step.verb {
         Verb::Propose { value, .. } => value.starts_with("add ") || value.starts_with("remove "),
@@ -26,12 +26,12 @@ pub fn is_within_scope(scenario: &Scenario) -> bool {
 }
 
 /// Returns the world before the first event of `scenario`.
-pub fn start(scenario: &Scenario) -> World {
+pub(super) fn start(scenario: &Scenario) -> World {
     Session::initial_world(Recording::new(scenario.clone())).expect("a valid scenario")
 }
 
 /// Returns the swarm's scenarios for `protocol` that are within scope, by ascending seed.
-pub fn scenarios(protocol: &str) -> impl Iterator<Item = Scenario> {
+pub(super) fn scenarios(protocol: &str) -> impl Iterator<Item = Scenario> {
     let protocol = registry::find(protocol).expect("a protocol");
     (0..).map(move |seed| swarm::generate(protocol, "correct", seed)).filter(is_within_scope).map(with_crashes)
 }

@@ -8,47 +8,47 @@ use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
 /// The result of a check. An error says what the specification does not allow.
-pub type Checked<T = ()> = Result<T, String>;
+pub(super) type Checked<T = ()> = Result<T, String>;
 
 /// Returns an error unless the trace has the value that the specification gives.
-pub fn require_equal(what: &str, found: &Json, expected: Json) -> Checked {
+pub(super) fn require_equal(what: &str, found: &Json, expected: Json) -> Checked {
     require(*found == expected, || format!("{what} is {found}, but the specification gives {expected}"))
 }
 
 /// Returns the error `why` unless `condition` holds.
-pub fn require(condition: bool, why: impl FnOnce() -> String) -> Checked {
+pub(super) fn require(condition: bool, why: impl FnOnce() -> String) -> Checked {
     if condition { Ok(()) } else { Err(why()) }
 }
 
 /// Reads a term, a ballot or a log index.
-pub fn number(json: &Json) -> Checked<u16> {
+pub(super) fn number(json: &Json) -> Checked<u16> {
     json.as_u64().and_then(|number| number.try_into().ok()).ok_or_else(|| format!("{json} is not a small number"))
 }
 
 /// Returns the items of a list. The trace leaves out empty lists.
-pub fn items(json: &Json) -> &[Json] {
+pub(super) fn items(json: &Json) -> &[Json] {
     json.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// The specifications' set of values: the no-op, and the commands that clients send in the run.
-pub struct Values(Vec<Json>);
+pub(super) struct Values(Vec<Json>);
 
 impl Values {
     /// Returns the number of `command`.
-    pub fn number(&self, command: &Json) -> Checked<u16> {
+    pub(super) fn number(&self, command: &Json) -> Checked<u16> {
         let index = self.0.iter().position(|known| known == command);
         index.map(|index| index as u16).ok_or_else(|| format!("no client has sent {command}"))
     }
 
     /// Returns the command with the number `value`.
-    pub fn command(&self, value: u16) -> &Json {
+    pub(super) fn command(&self, value: u16) -> &Json {
         &self.0[usize::from(value)]
     }
 }
 
 /// A message as it has left its node.
 #[derive(Clone, Copy)]
-pub struct Sent<'a> {
+pub(super) struct Sent<'a> {
     /// Its number, which its copies share.
     pub id: u64,
     pub from: u8,
@@ -59,18 +59,18 @@ pub struct Sent<'a> {
 
 impl Sent<'_> {
     /// Reads the number in the field `name`.
-    pub fn number(&self, name: &str) -> Checked<u16> {
+    pub(super) fn number(&self, name: &str) -> Checked<u16> {
         number(&self.fields[name])
     }
 
     /// Returns an error unless the message has exactly these fields.
-    pub fn has(&self, fields: Json) -> Checked {
+    pub(super) fn has(&self, fields: Json) -> Checked {
         require_equal(self.kind, self.fields, fields)
     }
 }
 
 /// One execution of a handler.
-pub struct Handler<'a> {
+pub(super) struct Handler<'a> {
     pub node: u8,
     pub event: &'a Json,
     pub received: Option<Sent<'a>>,
@@ -82,19 +82,19 @@ pub struct Handler<'a> {
 
 impl<'a> Handler<'a> {
     /// Returns the facts called `name`.
-    pub fn facts(&self, name: &'a str) -> impl Iterator<Item = &'a Json> + use<'a> {
+    pub(super) fn facts(&self, name: &'a str) -> impl Iterator<Item = &'a Json> + use<'a> {
         items(&self.event["facts"]).iter().filter(move |fact| fact["fact"] == name)
     }
 
     /// Returns the received message, which must be of one of the `kinds` and come from the receiver of `answer`.
-    pub fn request(&self, answer: &Sent<'_>, kinds: &[&str]) -> Checked<Sent<'a>> {
+    pub(super) fn request(&self, answer: &Sent<'_>, kinds: &[&str]) -> Checked<Sent<'a>> {
         let request = self.received.filter(|request| kinds.contains(&request.kind) && request.from == answer.to);
         request.ok_or_else(|| format!("{} answers no request", answer.kind))
     }
 }
 
 /// Maps a protocol's run to the steps of its specification.
-pub trait Mapping {
+pub(super) trait Mapping {
     /// Takes the steps that `handler` stands for, and compares the result with the node's state and messages.
     fn handle(&mut self, handler: &Handler<'_>, values: &Values) -> Checked;
 
@@ -110,7 +110,7 @@ pub trait Mapping {
 
 /// Statistics about the runs that have passed the check.
 #[derive(Debug, Default)]
-pub struct Tally {
+pub(super) struct Tally {
     pub events: u64,
     pub messages: u64,
     /// The handlers that a crash has undone.
@@ -171,7 +171,7 @@ fn undo(handlers: &mut Handlers<'_>, nodes: u8) {
 
 /// Checks the `events` of a run of `nodes` nodes, and adds them to `tally`. An error names the first event that the
 /// specification does not allow.
-pub fn check(events: &[Json], nodes: u8, mapping: &mut dyn Mapping, tally: &mut Tally) -> Checked {
+pub(super) fn check(events: &[Json], nodes: u8, mapping: &mut dyn Mapping, tally: &mut Tally) -> Checked {
     let mut values = Values(vec![json!({"noop": true})]);
     for command in events.iter().filter_map(|event| event.get("request")) {
         if !values.0.contains(command) {

@@ -25,7 +25,7 @@ fn percent_encode(text: &str) -> String {
 }
 
 /// Returns a link with parameters in each wrapping that the reader knows.
-pub fn wrappings() -> Vec<String> {
+pub(super) fn wrappings() -> Vec<String> {
     let link = format!("{ADDRESS}{}&as=n0&impossible", *RUN);
     let redirect = |link: &str| format!("https://safe.example.org/?url={}", percent_encode(link));
     let url_defense_v2 = percent_encode(&link.replace('-', "\u{1}").replace('_', "\u{2}"))

@@ -9,7 +9,7 @@ use std::path::Path;
 
 const COLLECTION: &str = "collection.json";
 
-pub fn lessons() -> Vec<Lesson> {
+pub(super) fn lessons() -> Vec<Lesson> {
     let read = |path: &Path| {
         let lesson = Lesson::from_json(&text(path)).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
         assert_eq!(Some(lesson.id.as_str()), path.file_stem().and_then(|stem| stem.to_str()), "the id is the name");

@@ -17,12 +17,12 @@ fn glossary_row(info: &AnyProtocol) -> String {
 }
 
 /// Reads a file of `docs/`.
-pub fn document(name: &str) -> String {
+pub(super) fn document(name: &str) -> String {
     std::fs::read_to_string(format!("{}/../../docs/{name}", env!("CARGO_MANIFEST_DIR"))).expect("a document")
 }
 
 /// Returns `text` with new rows in the table that has this header. The table ends at the next empty line.
-pub fn with_rows(text: &str, header: &str, rows: &[String]) -> String {
+pub(super) fn with_rows(text: &str, header: &str, rows: &[String]) -> String {
     let (before, rest) = text.split_once(header).expect("the header of the table");
     let (_, after) = rest.split_once("\n\n").expect("text after the table");
     format!("{before}{header}{}\n\n{after}", rows.join("\n"))

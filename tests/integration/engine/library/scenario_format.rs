@@ -15,7 +15,7 @@ use std::fmt::Display;
 const DOCUMENT: &str = include_str!("../../../../docs/file-formats.md");
 
 /// The JSON Schemas, with a minimal validator for the keywords that they use.
-pub struct Schemas {
+pub(super) struct Schemas {
     pub scenario: Value,
     protocols: Value,
     history: Value,
@@ -27,7 +27,7 @@ pub struct Schemas {
 }
 
 impl Schemas {
-    pub fn read() -> Schemas {
+    pub(super) fn read() -> Schemas {
         let read = |text| serde_json::from_str(text).expect("a schema in JSON");
         Schemas {
             scenario: read(include_str!("../../../../www/schemas/scenario.json")),
@@ -131,7 +131,7 @@ impl Schemas {
     }
 
     /// Returns why `schema`, which is one of these, rejects a file, or `None` if it accepts it.
-    pub fn validation_error(&self, schema: &Value, file: &Value) -> Option<String> {
+    pub(super) fn validation_error(&self, schema: &Value, file: &Value) -> Option<String> {
         self.mismatch(schema, schema, file)
     }
 
@@ -161,7 +161,7 @@ fn has_type(value: &Value, name: &Value) -> bool {
 }
 
 /// Returns the spans of `text` that are enclosed in backticks.
-pub fn quoted(text: &str) -> BTreeSet<String> {
+pub(super) fn quoted(text: &str) -> BTreeSet<String> {
     text.split('`').skip(1).step_by(2).map(str::to_owned).collect()
 }
 
@@ -205,7 +205,7 @@ fn names_in_error(file: &Value, marker: &str) -> BTreeSet<String> {
     list.split(", ").map(str::to_owned).collect()
 }
 
-pub fn fields(schema: &Value) -> BTreeSet<String> {
+pub(super) fn fields(schema: &Value) -> BTreeSet<String> {
     schema["properties"].as_object().expect("properties").keys().cloned().collect()
 }
 
@@ -312,7 +312,7 @@ fn pointers(value: &Value, prefix: &str, found: &mut Vec<String>) {
 
 /// Returns copies of `value` that each have one change: a replaced value, a removed field or an unknown field. Some
 /// copies may still be valid.
-pub fn mutations(value: &Value) -> Vec<Value> {
+pub(super) fn mutations(value: &Value) -> Vec<Value> {
     let replacements = [
         json!(null),
         json!(true),
@@ -452,7 +452,7 @@ fn every_field_of_the_report_is_documented() {
 }
 
 /// Returns what each protocol adds to the schema of a scenario: its variants, settings, messages and timers.
-pub fn protocols_schema() -> Value {
+pub(super) fn protocols_schema() -> Value {
     let catalogue: Value = serde_json::from_str(&catalogue::json()).unwrap();
     let protocols = catalogue["protocols"].as_array().unwrap();
     let column = |list: &Value, name: &str| -> Value {

@@ -20,11 +20,11 @@ fn file(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Value {
     with_fields(defaults, overrides)
 }
 
-pub fn scenario(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Result<Scenario, String> {
+pub(super) fn scenario(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Result<Scenario, String> {
     Scenario::try_from_json(file(protocol, nodes, model, overrides).to_string()).map_err(|error| error.to_string())
 }
 
-pub fn run(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Session {
+pub(super) fn run(protocol: &str, nodes: u8, model: &str, overrides: Value) -> Session {
     super::runs::run(&file(protocol, nodes, model, overrides))
 }
 

@@ -5,7 +5,7 @@ use consensus_simulation::scenario::Scenario;
 use serde_json::Value;
 
 /// Returns `file` with the top-level fields of `overrides` added or replaced. `null` removes a field.
-pub fn with_fields(mut file: Value, overrides: Value) -> Value {
+pub(super) fn with_fields(mut file: Value, overrides: Value) -> Value {
     let (Some(fields), Value::Object(overrides)) = (file.as_object_mut(), overrides) else {
         panic!("expected two objects")
     };
@@ -14,17 +14,17 @@ pub fn with_fields(mut file: Value, overrides: Value) -> Value {
     file
 }
 
-pub fn scenario(file: &Value) -> Scenario {
+pub(super) fn scenario(file: &Value) -> Scenario {
     Scenario::try_from_json(file.to_string()).unwrap_or_else(|why| panic!("{why} in {file}"))
 }
 
 /// Returns a session for the scenario in `file`, without running it.
-pub fn session(file: &Value) -> Session {
+pub(super) fn session(file: &Value) -> Session {
     Session::try_new(scenario(file)).expect("a run")
 }
 
 /// Runs the scenario in `file` to its end.
-pub fn run(file: &Value) -> Session {
+pub(super) fn run(file: &Value) -> Session {
     let mut session = session(file);
     session.run();
     session

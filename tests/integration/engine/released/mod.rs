@@ -8,10 +8,10 @@ mod stored;
 #[path = "../../../released/6ca13643"]
 #[rustfmt::skip]
 mod manual {
-    pub mod front_pages;
-    pub mod library;
-    pub mod primary_backup;
-    pub mod skeleton;
+    pub(super) mod front_pages;
+    pub(super) mod library;
+    pub(super) mod primary_backup;
+    pub(super) mod skeleton;
 }
 
 #[test]

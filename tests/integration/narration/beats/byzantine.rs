@@ -21,7 +21,7 @@ const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
 const TWINS: [&str; 2] = ["first", "second"];
 
 /// Checks what a beat says about twins, and about the votes for a command.
-pub fn check(witness: &Witness, beat: &Beat) -> Checked {
+pub(super) fn check(witness: &Witness, beat: &Beat) -> Checked {
     let world = &witness.worlds[beat.events.end as usize];
     let audiences = world.byzantine_config().audiences;
     for (byzantine_node, twin) in

@@ -21,7 +21,7 @@ use test_support::ensure;
 const MAX_NAMED_NODES: usize = 5;
 
 /// Checks the causes that one beat gives.
-pub fn check(witness: &Witness, beat: &Beat) -> Checked {
+pub(super) fn check(witness: &Witness, beat: &Beat) -> Checked {
     beat.support.map_or(Ok(()), |support| check_support(witness, beat, support))?;
     let world = &witness.worlds[beat.events.end as usize];
     match &beat.claim {
@@ -123,7 +123,7 @@ fn check_support(witness: &Witness, beat: &Beat, Support { node, from, need, .. 
 
 /// Checks that decisive losses are narrated. If a beat counts a quorum of votes or promises, but too many of them are
 /// then lost, another beat must report that before the next attempt.
-pub fn losses(witness: &Witness, beats: &[Beat]) -> Checked {
+pub(super) fn losses(witness: &Witness, beats: &[Beat]) -> Checked {
     let (world, end) = (witness.last(), beats.last().map_or(0, |last| last.events.end));
     for (index, beat) in beats.iter().enumerate() {
         let BeatClaim::Answered { asker, tally: Some(tally), commands, .. } = &beat.claim else { continue };

@@ -12,10 +12,10 @@ use std::collections::BTreeSet;
 use test_support::ensure;
 use test_support::witness::quorum_among;
 
-pub type Checked = Result<(), String>;
+pub(super) type Checked = Result<(), String>;
 
 /// Checks what holds for every beat: it follows the previous one, shows something new, and is a proper sentence.
-pub fn form(beat: &Beat, previous: Option<&Beat>, start: u32) -> Checked {
+pub(super) fn form(beat: &Beat, previous: Option<&Beat>, start: u32) -> Checked {
     ensure!(beat.events.start == start && beat.events.end >= start);
     ensure!(previous.is_none_or(|last| last.sentence != beat.sentence
         || last.messages != beat.messages
@@ -31,7 +31,7 @@ pub fn form(beat: &Beat, previous: Option<&Beat>, start: u32) -> Checked {
 }
 
 /// Checks the messages and the claim of a beat against the run.
-pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
+pub(super) fn claim(witness: &Witness, beat: &Beat) -> Checked {
     let (end, last) = (beat.events.end, beat.events.end.saturating_sub(1));
     let world = &witness.worlds[end as usize];
     for message in &beat.messages {
@@ -236,13 +236,12 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             let mut world = world.clone();
             ensure!(world.next_at().is_none() || !world.step());
         }
-        claim => return Err(format!("there is no check for {claim:?}")),
     }
     Ok(())
 }
 
 /// Checks that the beats report every crash and restart, and every new leader of a log.
-pub fn omissions(witness: &Witness, beats: &[Beat]) -> Checked {
+pub(super) fn omissions(witness: &Witness, beats: &[Beat]) -> Checked {
     let (Some(first), Some(last)) = (beats.first(), beats.last()) else { return Ok(()) };
     let world = witness.last();
     for milestone in world
@@ -318,7 +317,6 @@ fn check_timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence)
             ensure!(summary.leader.is_none_or(|leader| leader == node));
         }
         Silence::Unknown => ensure!(before.application(node).delivered.is_empty()),
-        silence => return Err(format!("there is no check for {silence:?}")),
     }
     Ok(())
 }

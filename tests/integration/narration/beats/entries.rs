@@ -32,7 +32,7 @@ fn delivered(witness: &Witness, end: u32) -> BTreeMap<u64, Command> {
 }
 
 /// Checks that a commit beat names the entry for which the node counted a quorum, and that the named nodes stored it.
-pub fn commit(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
+pub(super) fn commit(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     let BeatClaim::Committed { node, .. } = beat.claim else { return Ok(()) };
     let (end, protocol) = (beat.events.end, witness.last().scenario().protocol);
     if !is_correct_log(witness.last()) {
@@ -81,7 +81,7 @@ pub fn commit(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
 }
 
 /// Checks that removed entries are identified by index, and correctly described as uncommitted or as duplicates.
-pub fn removal(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
+pub(super) fn removal(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     let BeatClaim::Removed { commands, .. } = &beat.claim else { return Ok(()) };
     let word = witness.last().scenario().protocol.position_word;
     ensure!(beat.sentence.contains(&format!("({word} ")), "the entries are named only by their commands");
@@ -106,7 +106,7 @@ pub fn removal(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
 }
 
 /// Checks that a node which catches up has had all committed commands, and not just a log of that length.
-pub fn catch_up(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
+pub(super) fn catch_up(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     let BeatClaim::CaughtUp { nodes } = beat.claim else { return Ok(()) };
     if !is_correct_log(witness.last()) {
         return Ok(());

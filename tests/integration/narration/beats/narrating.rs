@@ -54,7 +54,7 @@ fn cursor_and_title(player: &mut Player) -> (u32, String) {
 }
 
 /// Plays frames of 16 ms while `should_continue` holds, and returns the titles that the headline has shown.
-pub fn frames(player: &mut Player, should_continue: fn(&Player) -> bool) -> Vec<String> {
+pub(super) fn frames(player: &mut Player, should_continue: fn(&Player) -> bool) -> Vec<String> {
     let mut titles = Vec::new();
     for frame in 0..10_000 {
         titles.extend(player.narrated_beats().last().map(|beat| beat.title()));

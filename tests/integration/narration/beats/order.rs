@@ -16,7 +16,7 @@ fn kind(world: &World, kind: u8) -> &'static str {
 
 /// Checks that a positive reply is narrated in the past tense if its sender has since left the epoch, and that the beat
 /// says when the requester has abandoned its attempt.
-pub fn consents(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
+pub(super) fn consents(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     let BeatClaim::Answered { kind: request, asker, epoch, answers, .. } = &beat.claim else { return Ok(()) };
     let world = &witness.worlds[beat.events.end as usize];
     let request = kind(world, *request);
@@ -53,7 +53,7 @@ pub fn consents(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
 }
 
 /// Checks that a node which follows the winner of an election was last said to vote for it, or that the change is explained.
-pub fn votes(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
+pub(super) fn votes(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
     let BeatClaim::Sent { kind, from, to, .. } = beat.claim else { return Ok(()) };
     let Some((_, rest)) = beat.sentence.split_once("A quorum now votes for ") else { return Ok(()) };
     let winner = named(rest.split('.').next().unwrap());

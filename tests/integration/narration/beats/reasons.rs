@@ -26,7 +26,7 @@ fn zxid(text: &str) -> (u64, u64) {
 }
 
 /// Checks each vote of a Zab election, and the reason given for preferring its candidate.
-pub fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
+pub(super) fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
     ensure!(votes.iter().map(|vote| vote.from).collect::<NodeSet>().len() == votes.len());
     let others = votes.iter().filter(|vote| vote.candidate != vote.from).count();
     ensure!(if others > 0 {
@@ -65,7 +65,6 @@ pub fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
             Some(Merit::Zxid) => ensure!(theirs.0 == own.0 && theirs.1 > own.1),
             Some(Merit::Id) => ensure!(theirs == own && candidate > from),
             Some(Merit::FewerLosses) => ensure!((theirs, candidate) < (own, from)),
-            Some(merit) => return Err(format!("there is no check for {merit:?}")),
         }
     }
     Ok(())
@@ -73,7 +72,7 @@ pub fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
 
 /// Checks that a view-change beat names the primary that receives the view's logs. If nodes join the view change, the
 /// beat must show only their messages to one node that called for it.
-pub fn view_change(witness: &Witness, beat: &Beat, view: u64, joins: bool) -> Checked {
+pub(super) fn view_change(witness: &Witness, beat: &Beat, view: u64, joins: bool) -> Checked {
     let (world, first) = (witness.last(), &beat.messages[0]);
     if joins {
         ensure!(beat.messages.iter().all(|message| message.to == first.to));
@@ -94,7 +93,7 @@ pub fn view_change(witness: &Witness, beat: &Beat, view: u64, joins: bool) -> Ch
 }
 
 /// Checks why a node of Ben-Or has left a round in `event`, and that it has reported its new value by the end of the beat.
-pub fn estimate(witness: &Witness, beat: &Beat, reason: &Reason, event: u32) -> Checked {
+pub(super) fn estimate(witness: &Witness, beat: &Beat, reason: &Reason, event: u32) -> Checked {
     let (node, (before, after)) = (witness.event(event).node, witness.around(event));
     let round = |world: &World| world.cluster().summary(node).unwrap().epoch;
     let value = variable(after, node, "x").unwrap();
@@ -132,7 +131,7 @@ pub fn estimate(witness: &Witness, beat: &Beat, reason: &Reason, event: u32) -> 
 }
 
 /// Checks that an acceptor rejected each preempted ballot after its Accept and a rival's higher Prepare were sent.
-pub fn duel(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
+pub(super) fn duel(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
     let world = witness.last();
     let messages_of_kind =
         |name: &'static str| witness.messages(world.events()).filter(move |(sent, _)| kind(world, sent.kind) == name);

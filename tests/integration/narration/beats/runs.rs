@@ -9,7 +9,7 @@ use consensus_simulation::scenario::{Action, Verb};
 use consensus_simulation::simulation::Random;
 
 /// Returns the run of a seed, with its cursor where the narration starts.
-pub fn of(protocol: &'static AnyProtocol, seed: u64) -> Session {
+pub(super) fn of(protocol: &'static AnyProtocol, seed: u64) -> Session {
     let mut random = Random::stream(seed, 2);
     let mut session = Session::try_new(swarm::generate(protocol, "correct", seed)).unwrap();
     session.start_nodes();

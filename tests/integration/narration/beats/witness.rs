@@ -5,7 +5,7 @@ use consensus_protocols::protocol::{Contents, NodeId};
 use consensus_simulation::simulation::{Event, EventKind, MessageRecord, World};
 use std::collections::BTreeMap;
 
-pub struct Witness {
+pub(super) struct Witness {
     /// `worlds[n]` is the world after `n` events.
     pub worlds: Vec<World>,
     pub contents: BTreeMap<u32, Contents>,
@@ -13,7 +13,7 @@ pub struct Witness {
 
 impl Witness {
     /// Plays the present branch again from its start, for at most `events` events.
-    pub fn of(session: &Session, events: u32) -> Witness {
+    pub(super) fn of(session: &Session, events: u32) -> Witness {
         let mut world = session.at(0);
         let mut witness = Witness { worlds: vec![world.clone()], contents: BTreeMap::new() };
         while world.events() < events && world.next_at().is_some() && world.step_reporting().is_some() {
@@ -23,39 +23,39 @@ impl Witness {
         witness
     }
 
-    pub fn last(&self) -> &World {
+    pub(super) fn last(&self) -> &World {
         self.worlds.last().unwrap()
     }
 
-    pub fn event(&self, number: u32) -> Event {
+    pub(super) fn event(&self, number: u32) -> Event {
         self.last().trace().events[number as usize]
     }
 
     /// Returns the worlds before and after an event.
-    pub fn around(&self, number: u32) -> (&World, &World) {
+    pub(super) fn around(&self, number: u32) -> (&World, &World) {
         (&self.worlds[number as usize], &self.worlds[number as usize + 1])
     }
 
     /// Returns the messages that were sent before `end`, with their contents.
-    pub fn messages(&self, end: u32) -> impl Iterator<Item = (MessageRecord, &Contents)> {
+    pub(super) fn messages(&self, end: u32) -> impl Iterator<Item = (MessageRecord, &Contents)> {
         let messages = &self.worlds[end as usize].trace().messages;
         self.contents.range(..messages.len() as u32).map(|(id, contents)| (messages[*id as usize], contents))
     }
 
     /// Returns the arrivals at a node before `end`, the last one first.
-    pub fn arrivals(&self, node: NodeId, end: u32) -> impl Iterator<Item = Event> {
+    pub(super) fn arrivals(&self, node: NodeId, end: u32) -> impl Iterator<Item = Event> {
         let events = (0..end).rev().map(|number| self.event(number));
         events.filter(move |event| event.kind == EventKind::Arrive && event.node == node)
     }
 
     /// Returns the contents of a message. For a duplicate, it looks up the original.
-    pub fn carried(&self, id: u32) -> &Contents {
+    pub(super) fn carried(&self, id: u32) -> &Contents {
         let event = self.event(self.last().trace().messages[id as usize].sent);
         let original = || if event.kind == EventKind::Duplicate { event.data } else { id - 1 };
         self.contents.get(&id).unwrap_or_else(|| self.carried(original()))
     }
 
-    pub fn explain(&self, number: u32) -> Option<Explanation> {
+    pub(super) fn explain(&self, number: u32) -> Option<Explanation> {
         Explanation::of_next(&self.worlds[number as usize])
     }
 }

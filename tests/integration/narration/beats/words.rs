@@ -8,7 +8,7 @@ use consensus_simulation::simulation::{Event, EventKind};
 use test_support::ensure;
 
 /// Returns the nodes that a text names.
-pub fn named(text: &str) -> NodeSet {
+pub(super) fn named(text: &str) -> NodeSet {
     text.split(|character: char| !character.is_alphanumeric())
         .filter_map(|word| word.strip_prefix('n')?.parse().ok())
         .map(NodeId)
@@ -31,7 +31,7 @@ fn epoch_entry_event(witness: &Witness, node: NodeId, epoch: u64, end: u32) -> O
     (0..end).rev().find(|at| !is_in(*at) && is_in(at + 1)).map(|at| witness.event(at))
 }
 
-pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
+pub(super) fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
     let (end, world) = (beat.events.end, witness.last());
     let protocol = world.scenario().protocol;
     if let Some((_, rest)) = beat.sentence.split_once("nly the messages to ") {

@@ -11,7 +11,7 @@ use test_support::visitor::Moment;
 use test_support::witness::{self, Witness, is_named, linked};
 
 /// Returns whether all nodes have delivered their common messages in one order.
-pub fn one_order(witness: &Witness) -> bool {
+pub(super) fn one_order(witness: &Witness) -> bool {
     let orders: Vec<Vec<Command>> = witness.all.iter().map(|node| witness.order(node)).collect();
     let common = |own: &[Command], other: &[Command]| {
         own.iter().copied().filter(|command| other.contains(command)).collect::<Vec<_>>()
@@ -20,7 +20,7 @@ pub fn one_order(witness: &Witness) -> bool {
 }
 
 /// Returns whether each node's delivery sequence is a prefix of every longer one.
-pub fn are_prefixes(witness: &Witness) -> bool {
+pub(super) fn are_prefixes(witness: &Witness) -> bool {
     let orders: Vec<Vec<Command>> = witness.all.iter().map(|node| witness.order(node)).collect();
     orders.iter().all(|one| orders.iter().all(|other| one.starts_with(other) || other.starts_with(one)))
 }
@@ -33,7 +33,7 @@ fn probe(moment: &Moment<'_>, node: NodeId) -> Option<(Future, Command)> {
     Some((future, command))
 }
 
-pub fn deliverers(future: &Future, command: Command) -> NodeSet {
+pub(super) fn deliverers(future: &Future, command: Command) -> NodeSet {
     future
         .new_deliveries()
         .iter()
@@ -42,7 +42,7 @@ pub fn deliverers(future: &Future, command: Command) -> NodeSet {
         .collect()
 }
 
-pub fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let total = witness::distinct(witness.all.iter().flat_map(|node| witness.list(node))).len();
     let is_never_delivered =

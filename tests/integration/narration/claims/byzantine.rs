@@ -9,7 +9,7 @@ use consensus_views::claims::ByzantineClaim;
 use test_support::ensure;
 use test_support::visitor::Moment;
 
-pub fn check(claim: &ByzantineClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &ByzantineClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let (byzantine, n) = (world.byzantine_nodes(), witness.all.len());
     let tolerates_byzantine = world.scenario().protocol.tolerates_byzantine_faults();
@@ -69,7 +69,6 @@ pub fn check(claim: &ByzantineClaim, moment: &Moment<'_>) -> Checked {
         ByzantineClaim::OutsideModel(_) | ByzantineClaim::Unpromised => {
             ensure!(!tolerates_byzantine || 3 * byzantine.len() >= n)
         }
-        _ => panic!("{claim:?} has no check"),
     }
     Ok(())
 }

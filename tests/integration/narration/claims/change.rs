@@ -8,7 +8,7 @@ use consensus_views::claims::change::{ChangeClaim, MessageFault};
 use test_support::ensure;
 use test_support::visitor::Moment;
 
-pub fn check(claim: &ChangeClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &ChangeClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let network = world.network();
     let last_action = world.interventions().last().map(|intervention| &intervention.action);

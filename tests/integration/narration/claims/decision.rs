@@ -25,7 +25,7 @@ fn has_lost_messages(world: &World) -> bool {
         .any(|transmission| matches!(transmission.status, MessageStatus::Lost | MessageStatus::LostAtOnce))
 }
 
-pub fn check(claim: &DecisionClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &DecisionClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let deciders_of = |value: &String| {
         witness.all.iter().filter(|node| decision(world, *node).as_ref() == Some(value)).collect::<NodeSet>()
@@ -100,7 +100,7 @@ fn promises(witness: &Witness, ballot: u64) -> Vec<(NodeId, u64, &str)> {
     witness.all.iter().filter_map(promise).collect()
 }
 
-pub fn duel(claim: &DuelClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn duel(claim: &DuelClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     match *claim {
         DuelClaim::Preempt(rivals) => {
@@ -114,7 +114,7 @@ pub fn duel(claim: &DuelClaim, moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-pub fn paxos(claim: &PaxosClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn paxos(claim: &PaxosClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let quorum = witness::quorum(world);
     let wanted = |node: NodeId, value: &String| {
@@ -168,7 +168,7 @@ pub fn paxos(claim: &PaxosClaim, moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-pub fn rounds(claim: &RoundClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn rounds(claim: &RoundClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let highest = |name: &str| witness.states.iter().map(|(_, state)| number(state, name)).max().unwrap_or(0);
     let written = || witness.states.iter().filter(|(_, state)| !state.contains_key("writing"));

@@ -33,7 +33,7 @@ fn entry(world: &World, node: NodeId, position: u64) -> Option<Command> {
 }
 
 /// Checks one message in flight: half of the time the oldest, whose sender has had most time to change.
-pub fn message(moment: &Moment<'_>) -> Checked {
+pub(super) fn message(moment: &Moment<'_>) -> Checked {
     let world = moment.world;
     let rank = if world.events().is_multiple_of(2) {
         0
@@ -78,7 +78,7 @@ pub fn message(moment: &Moment<'_>) -> Checked {
 }
 
 /// Checks that the descriptions of one node's variables mention only numbers from its state.
-pub fn node(moment: &Moment<'_>) -> Checked {
+pub(super) fn node(moment: &Moment<'_>) -> Checked {
     let world = moment.world;
     let node = NodeId((world.events() % u32::from(world.scenario().nodes)) as u8);
     let Some(summary) = world.cluster().summary(node) else { return Ok(()) };
@@ -118,7 +118,7 @@ pub fn node(moment: &Moment<'_>) -> Checked {
 }
 
 /// Checks the line of each first delivery in the list of events.
-pub fn events(moment: &Moment<'_>) -> Checked {
+pub(super) fn events(moment: &Moment<'_>) -> Checked {
     let world = moment.world;
     let milestones =
         world.trace().milestones.iter().filter(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. }));
@@ -133,7 +133,7 @@ pub fn events(moment: &Moment<'_>) -> Checked {
 }
 
 /// Checks the space-time diagram's counts of crashes, leaders and commits, and its longest time without a leader.
-pub fn history(moment: &Moment<'_>) -> Checked {
+pub(super) fn history(moment: &Moment<'_>) -> Checked {
     let (world, witness) = (moment.session.head(), moment.witness);
     let (summary, trace) = (Summary::of(moment.session), world.trace());
     ensure!(summary.crashes == trace.events.iter().filter(|event| event.kind == EventKind::Crash).count());

@@ -11,7 +11,7 @@ const NEVER_US: u64 = 3_000_000;
 const EVENTUALLY_US: u64 = 600_000_000;
 const MAX_EVENTS: u32 = 200_000;
 
-pub struct Future {
+pub(super) struct Future {
     pub session: Session,
     pub witness: Witness,
     /// The number of deliveries before the moment.
@@ -19,14 +19,14 @@ pub struct Future {
 }
 
 impl Future {
-    pub fn of(moment: &Moment<'_>) -> Future {
+    pub(super) fn of(moment: &Moment<'_>) -> Future {
         let cursor = Some(moment.world.events().into());
         let mut session = Session::open(Recording { cursor, ..moment.session.recording() }).unwrap();
         session.prolong(moment.world.now() + EVENTUALLY_US);
         Future { session, witness: moment.witness.clone(), before: moment.witness.deliveries.len() }
     }
 
-    pub fn act(&mut self, action: Action) -> bool {
+    pub(super) fn act(&mut self, action: Action) -> bool {
         let done = self.session.act(action);
         if done {
             self.witness.observe(self.session.world());
@@ -34,12 +34,12 @@ impl Future {
         done
     }
 
-    pub fn perform(&mut self, verb: Verb) -> bool {
+    pub(super) fn perform(&mut self, verb: Verb) -> bool {
         self.act(Action::Step(verb))
     }
 
     /// Lets an unstable network stabilise, and stops an adversary.
-    pub fn stabilized(mut self) -> Future {
+    pub(super) fn stabilized(mut self) -> Future {
         let world = self.session.world();
         let (unstable, held_up) = (world.is_unstable(), world.has_active_adversary());
         if !world.network().manual() {
@@ -50,7 +50,7 @@ impl Future {
     }
 
     /// Removes the slowdown of every node.
-    pub fn at_full_speed(mut self) -> Future {
+    pub(super) fn at_full_speed(mut self) -> Future {
         let all = self.witness.all;
         for node in all.iter() {
             if self.session.world().network().slowness(node, node) > 0 {
@@ -61,7 +61,7 @@ impl Future {
     }
 
     /// Returns the deliveries since the moment.
-    pub fn new_deliveries(&self) -> &[Delivered] {
+    pub(super) fn new_deliveries(&self) -> &[Delivered] {
         &self.witness.deliveries[self.before..]
     }
 
@@ -79,12 +79,12 @@ impl Future {
         false
     }
 
-    pub fn eventually(&mut self, wanted: impl FnMut(&Future) -> bool) -> bool {
+    pub(super) fn eventually(&mut self, wanted: impl FnMut(&Future) -> bool) -> bool {
         self.run(EVENTUALLY_US, wanted)
     }
 
     /// Continues the run for `NEVER_US`.
-    pub fn later(mut self) -> Future {
+    pub(super) fn later(mut self) -> Future {
         self.run(NEVER_US, |_| false);
         self
     }

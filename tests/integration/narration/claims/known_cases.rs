@@ -9,13 +9,13 @@ use consensus_simulation::scenario::{Scenario, link};
 use consensus_views::state::sides::SideNote;
 use consensus_views::{english, setup};
 
-pub fn open(name: &str) -> Session {
+pub(super) fn open(name: &str) -> Session {
     let mut lines = include_str!("links.tsv").lines().filter_map(|line| line.split_once('\t'));
     let (_, link) = lines.find(|(key, _)| *key == name).unwrap();
     Session::open(link::decode(link).unwrap().0).unwrap()
 }
 
-pub fn view(session: &mut Session) -> View {
+pub(super) fn view(session: &mut Session) -> View {
     let options = ViewOptions { columns: 10, details: Some(Details::Properties), top: 0, perspective: None };
     let status = PlaybackStatus::paused(session.world().now());
     View::of(session, status, options, &mut ViewCache::default())
@@ -23,7 +23,7 @@ pub fn view(session: &mut Session) -> View {
 
 /// Asserts that the headline contains all `expected` phrases and no `forbidden` one.
 #[track_caller]
-pub fn assert_says(session: &mut Session, expected: &[&str], forbidden: &[&str]) -> View {
+pub(super) fn assert_says(session: &mut Session, expected: &[&str], forbidden: &[&str]) -> View {
     let view = view(session);
     let text = format!("{} {} {}", view.headline.title, view.headline.lead.0, view.headline.lead.1);
     assert!(

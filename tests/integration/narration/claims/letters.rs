@@ -5,7 +5,7 @@ use consensus_simulation::simulation::{MessageRecord, MessageStatus, World};
 use test_support::visitor::Moment;
 
 /// A message that has been in flight. Messages that were dropped on sending are not recorded.
-pub struct SentMessage {
+pub(super) struct SentMessage {
     pub kind: &'static str,
     pub record: MessageRecord,
     pub contents: Contents,
@@ -14,13 +14,13 @@ pub struct SentMessage {
 }
 
 impl SentMessage {
-    pub fn arrived(&self) -> bool {
+    pub(super) fn arrived(&self) -> bool {
         self.record.status == MessageStatus::Arrived
     }
 }
 
 /// Plays the run again up to the moment, and calls `after` with the world after each event.
-pub fn replay(moment: &Moment<'_>, mut after: impl FnMut(&World)) -> Vec<SentMessage> {
+pub(super) fn replay(moment: &Moment<'_>, mut after: impl FnMut(&World)) -> Vec<SentMessage> {
     let (mut world, mut messages) = (moment.session.at(0), Vec::new());
     while world.events() < moment.world.events() {
         let known = world.trace().messages.len();

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use test_support::ensure;
 use test_support::visitor::Moment;
 
-pub fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     ensure!(world.has_active_adversary() || matches!(claim, LimitClaim::OwnBallots { .. } | LimitClaim::Stopped(_)));
     match *claim {

@@ -11,7 +11,7 @@ use test_support::ensure;
 use test_support::visitor::Moment;
 use test_support::witness::{self, is_named, linked, times};
 
-pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let summary = |node: NodeId| world.cluster().summary(node).unwrap_or_default();
     let leads = |node: NodeId| summary(node).leads;

@@ -11,7 +11,7 @@ use test_support::ensure;
 use test_support::visitor::Moment;
 use test_support::witness::{self, Transmission, times, transmissions};
 
-pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let (config, limit) = (world.scenario().network, world.network().max_timely_delay_us());
     let lost =
@@ -117,11 +117,11 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-pub fn last_event(world: &World, kind: EventKind) -> Option<usize> {
+pub(super) fn last_event(world: &World, kind: EventKind) -> Option<usize> {
     (0..world.events() as usize).rfind(|number| world.trace().events[*number].kind == kind)
 }
 
-pub fn is_unstable(world: &World) -> bool {
+pub(super) fn is_unstable(world: &World) -> bool {
     let config = world.scenario().network;
     match (last_event(world, EventKind::Destabilize), last_event(world, EventKind::Stabilize)) {
         (None, None) => world.now() < config.gst_us,
@@ -130,7 +130,7 @@ pub fn is_unstable(world: &World) -> bool {
 }
 
 /// Returns whether a link or a message in flight is slower than Δ. The ledger records that only when a message arrives.
-pub fn exceeds_delta(world: &World) -> bool {
+pub(super) fn exceeds_delta(world: &World) -> bool {
     let config = world.scenario().network;
     is_slowed(world, config.delta_us - config.min_us)
         || world.in_flight().any(|(_, flight)| {
@@ -147,7 +147,7 @@ fn is_slowed(world: &World, us: u64) -> bool {
 
 /// Checks that the timing bounds of Dwork, Lynch and Stockmeyer have held since `since` (always, if `None`), and that
 /// no fault suspends them now.
-pub fn keeps_bounds_since(moment: &Moment<'_>, since: Option<u64>) -> Checked {
+pub(super) fn keeps_bounds_since(moment: &Moment<'_>, since: Option<u64>) -> Checked {
     use EventKind::*;
     let Moment { world, witness, .. } = *moment;
     let config = world.scenario().network;
@@ -172,7 +172,7 @@ pub fn keeps_bounds_since(moment: &Moment<'_>, since: Option<u64>) -> Checked {
 }
 
 /// Checks that the bounds have held since `at`, and that a fault or a late delivery ended at exactly that time.
-pub fn is_gst(moment: &Moment<'_>, at: u64) -> Checked {
+pub(super) fn is_gst(moment: &Moment<'_>, at: u64) -> Checked {
     use EventKind::*;
     let (world, config) = (moment.world, moment.world.scenario().network);
     keeps_bounds_since(moment, Some(at))?;

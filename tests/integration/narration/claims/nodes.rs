@@ -12,7 +12,7 @@ use test_support::ensure;
 use test_support::visitor::Moment;
 use test_support::witness::{self, Delivered, linked};
 
-pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let taking_part = witness.taking_part(world);
     let has_quorum = || taking_part.iter().any(|node| witness.reached(world, node).len() >= witness::quorum(world));
@@ -86,7 +86,7 @@ pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
 }
 
 /// Checks the stated sizes of the quorum and the cluster.
-pub fn size(size: QuorumSize, world: &World) -> Checked {
+pub(super) fn size(size: QuorumSize, world: &World) -> Checked {
     ensure!(size == QuorumSize { need: witness::quorum(world), members: world.members().len() });
     Ok(())
 }
@@ -106,7 +106,7 @@ fn commits_no_later_command(moment: &Moment<'_>) -> Checked {
 }
 
 /// Continues the run, and returns the first delivery of each command that is not yet in any log.
-pub fn fresh_commits(moment: &Moment<'_>) -> Vec<Delivered> {
+pub(super) fn fresh_commits(moment: &Moment<'_>) -> Vec<Delivered> {
     let logged: Vec<_> = moment.witness.all.iter().flat_map(|node| witness::log(moment.world, node)).collect();
     let mut fresh: Vec<Delivered> = Vec::new();
     for delivery in Future::of(moment).later().new_deliveries() {

@@ -54,7 +54,7 @@ fn lacks(
     Ok(())
 }
 
-pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let is_lamport = world.scenario().protocol.id == "lamport";
     match *claim {
@@ -115,14 +115,13 @@ pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
             ensure!(messages == distinct(witness.all.iter().flat_map(|node| witness.list(node))).len());
             ensure!(one_order(witness) && !are_prefixes(witness));
         }
-        _ => panic!("{claim:?} has no check"),
     }
     Ok(())
 }
 
 /// Checks that only nodes that are up show pending work, that their tallies are right, and that their queues hold no
 /// delivered command.
-pub fn work(moment: &Moment<'_>) -> Checked {
+pub(super) fn work(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let Some(open) = OpenWork::of(world, None) else { return Ok(()) };
     for (node, work) in witness.all.iter().zip(&open.nodes) {

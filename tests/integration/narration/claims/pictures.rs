@@ -16,7 +16,7 @@ use test_support::ensure;
 use test_support::visitor::Moment;
 use test_support::witness::{is_named, quorum_among};
 
-pub fn check(moment: &Moment<'_>) -> Checked {
+pub(super) fn check(moment: &Moment<'_>) -> Checked {
     if let (Picture::Attempts(attempts), "correct") = (&*moment.view.picture, moment.world.scenario().variant) {
         decided_if_chosen(attempts)?;
     }

@@ -25,7 +25,7 @@ fn is_stall(claim: &Claim) -> bool {
     )
 }
 
-pub fn check(moment: &Moment<'_>) -> Checked {
+pub(super) fn check(moment: &Moment<'_>) -> Checked {
     let summary = &moment.view.headline.summary;
     // The remedy for a root cause has its own check, `ending`.
     let mut needs_remedy =
@@ -56,7 +56,7 @@ pub fn check(moment: &Moment<'_>) -> Checked {
 }
 
 /// Checks that each repair of a stall works.
-pub fn ending(moment: &Moment<'_>) -> Checked {
+pub(super) fn ending(moment: &Moment<'_>) -> Checked {
     let Some(stall) = &moment.summary().stall else { return Ok(()) };
     // No repair allows for a node that is about to turn Byzantine.
     if moment.world.byzantine_config().nodes != moment.world.byzantine_nodes() {

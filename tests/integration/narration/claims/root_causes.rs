@@ -11,7 +11,7 @@ use test_support::ensure;
 use test_support::visitor::Moment;
 use test_support::witness::{self, linked};
 
-pub fn check(claim: &StallClaim, moment: &Moment<'_>) -> Checked {
+pub(super) fn check(claim: &StallClaim, moment: &Moment<'_>) -> Checked {
     match claim {
         StallClaim::Stalled { cause, .. } => root_cause(cause, moment).and_then(|()| progress(moment)),
         StallClaim::BoundedAdversary(delta) => {
@@ -26,7 +26,6 @@ pub fn check(claim: &StallClaim, moment: &Moment<'_>) -> Checked {
             ensure!(*waiting == moment.witness.taking_part(moment.world) && available(moment).is_empty());
             Ok(())
         }
-        _ => panic!("{claim:?} has no check"),
     }
 }
 

@@ -15,7 +15,7 @@ use test_support::visitor::Moment;
 use test_support::witness::{self, is_named};
 
 /// Checks the note beside each side of a partition.
-pub fn sides(moment: &Moment<'_>) -> Checked {
+pub(super) fn sides(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let protocol = world.scenario().protocol;
     let has_quorums = protocol.problem != Problem::Broadcast && !protocol.id.starts_with("floodset");
@@ -40,7 +40,7 @@ pub fn sides(moment: &Moment<'_>) -> Checked {
 }
 
 /// Checks the style of each log cell, and the number of waiting commands on a stalled side.
-pub fn logs(moment: &Moment<'_>) -> Checked {
+pub(super) fn logs(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let sound = world.scenario().variant == "correct" && view.broken.is_none() && world.too_many_byzantine().is_none();
     if world.scenario().protocol.problem != Problem::Replication || view.cluster.perspective.is_some() || !sound {
@@ -98,7 +98,7 @@ pub fn logs(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-pub fn guarantees(moment: &Moment<'_>) -> Checked {
+pub(super) fn guarantees(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let problem = world.scenario().protocol.problem;
     let honest = || witness.up.iter().filter(|node| !world.byzantine_nodes().contains(*node));
@@ -127,7 +127,7 @@ pub fn guarantees(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-pub fn verdict(claim: &Verdict, moment: &Moment<'_>) -> Checked {
+pub(super) fn verdict(claim: &Verdict, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     match claim {
         Verdict::Violated(name) => {

@@ -229,7 +229,7 @@ fn short_timeouts_have_one_explanation_and_one_remedy() {
 }
 
 /// Returns a run of Raft in which one follower hears the old leader, and reaches two nodes that do not.
-pub fn rejected_pre_vote() -> Scenario {
+pub(super) fn rejected_pre_vote() -> Scenario {
     let file = include_str!("../../simulation/testdata/verdicts/bridge-rejects.json");
     Scenario { title: String::new(), ..Scenario::try_from_json(file).unwrap() }
 }

@@ -13,7 +13,7 @@ use test_support::witness::is_named;
 
 /// Checks that the reason given for deposing a leader concerns the current election, or the one that the leader in the
 /// title won.
-pub fn one_moment(moment: &Moment<'_>) -> Checked {
+pub(super) fn one_moment(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let (summary, protocol) = (&view.headline.summary, world.scenario().protocol);
     let leader_in_title = summary.title.iter().find_map(|claim| match *claim {
@@ -56,7 +56,7 @@ pub fn one_moment(moment: &Moment<'_>) -> Checked {
 }
 
 /// Checks that a headline which counts too few nodes for a quorum names the recovering nodes, which do not count.
-pub fn missing_quorum(moment: &Moment<'_>) -> Checked {
+pub(super) fn missing_quorum(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let recovering: NodeSet = witness.running().iter().filter(|node| world.cluster().recovering(*node)).collect();
     let counts = view.headline.summary.claims().any(|claim| match *claim {
@@ -71,7 +71,7 @@ pub fn missing_quorum(moment: &Moment<'_>) -> Checked {
 
 /// Checks that the list of guarantees cites no codes (capitals followed by digits), names commands as the log cells do,
 /// and never compares a node with itself.
-pub fn guarantees(moment: &Moment<'_>) -> Checked {
+pub(super) fn guarantees(moment: &Moment<'_>) -> Checked {
     let is_code = |word: &str| {
         let letters = word.trim_end_matches(|character: char| character.is_ascii_digit());
         letters.len() >= 2 && letters.len() < word.len() && letters.bytes().all(|byte| byte.is_ascii_uppercase())
@@ -95,7 +95,7 @@ pub fn guarantees(moment: &Moment<'_>) -> Checked {
 }
 
 /// Checks that the caption of a broadcast reports a skipped message if and only if there is one.
-pub fn orders(moment: &Moment<'_>) -> Checked {
+pub(super) fn orders(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let Picture::Orders(orders) = &*view.picture else { return Ok(()) };
     if view.cluster.perspective.is_some() || orders.earlier || orders.inversion.is_some() {

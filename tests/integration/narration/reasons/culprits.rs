@@ -16,7 +16,7 @@ use serde_json::json;
 
 /// A fault that a test adds to a run which is otherwise within its protocol's model.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum FaultKind {
+pub(super) enum FaultKind {
     Variant,
     Byzantine,
     LostDisks,
@@ -109,7 +109,7 @@ fn with_faults(protocol: &'static AnyProtocol, seed: u64, injected: &[FaultKind]
 }
 
 /// Returns a random scenario that is likely to leave the model, with its injected faults.
-pub fn random(protocol: &'static AnyProtocol, seed: u64) -> (Scenario, Vec<FaultKind>) {
+pub(super) fn random(protocol: &'static AnyProtocol, seed: u64) -> (Scenario, Vec<FaultKind>) {
     let mut random = Random::stream(seed, 2);
     let injected: Vec<FaultKind> = TIMING.iter().chain(OTHERS).copied().filter(|_| random.below(5) < 2).collect();
     (with_faults(protocol, seed, &injected), injected)

@@ -48,7 +48,7 @@ fn finish(mut session: Session) -> BTreeSet<String> {
 }
 
 /// Replays all runs of the answer to a position that can occur.
-pub fn replay(typed: &Position, answer: &Answer) {
+pub(super) fn replay(typed: &Position, answer: &Answer) {
     let witness = answer.witness.as_ref().unwrap_or_else(|| panic!("no witness:\n{typed}"));
     let session = open(witness);
     assert_reached(session.world(), typed);

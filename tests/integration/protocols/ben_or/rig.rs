@@ -5,29 +5,29 @@ use consensus_protocols::protocols::ben_or::message::BenOrMessage::{self, Propos
 use consensus_protocols::protocols::ben_or::{BenOr, command};
 use test_support::harness::{Cluster, n};
 
-pub const ZERO: Value = Value(0);
-pub const ONE: Value = Value(1);
+pub(super) const ZERO: Value = Value(0);
+pub(super) const ONE: Value = Value(1);
 
 /// Starts `nodes` nodes with the default f, the largest minority.
-pub fn ben_or(nodes: u8, variant: &str) -> Cluster<BenOr> {
+pub(super) fn ben_or(nodes: u8, variant: &str) -> Cluster<BenOr> {
     Cluster::new(nodes, variant, &[])
 }
 
 /// Starts `nodes` nodes, `f` of which may be down.
-pub fn with_f(nodes: u8, f: u64) -> Cluster<BenOr> {
+pub(super) fn with_f(nodes: u8, f: u64) -> Cluster<BenOr> {
     Cluster::new(nodes, "correct", &[("f", SettingValue::Integer(f))])
 }
 
-pub fn report(round: u64, value: Value) -> BenOrMessage {
+pub(super) fn report(round: u64, value: Value) -> BenOrMessage {
     Report { round, value }
 }
 
-pub fn proposal(round: u64, value: Option<Value>) -> BenOrMessage {
+pub(super) fn proposal(round: u64, value: Option<Value>) -> BenOrMessage {
     Proposal { round, value }
 }
 
 /// Shorthands for a cluster of Ben-Or.
-pub trait BenOrCluster {
+pub(super) trait BenOrCluster {
     /// Gives node `at` the input `value`.
     fn propose(&mut self, at: u8, value: Value);
 

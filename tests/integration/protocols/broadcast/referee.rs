@@ -8,7 +8,7 @@ use test_support::harness::Cluster;
 
 /// Persistent state that shows whether its node has broadcast a command. A request does not count as broadcast if the
 /// node crashed before writing it.
-pub trait Broadcasts {
+pub(super) trait Broadcasts {
     fn has_broadcast(&self, command: Command) -> bool;
 }
 
@@ -34,25 +34,25 @@ struct Request {
 
 /// Records the requests of a run, and checks the deliveries against them.
 #[derive(Default)]
-pub struct Referee {
+pub(super) struct Referee {
     asked: Vec<Request>,
 }
 
 impl Referee {
     /// Asks `node` to broadcast `command`, and records the request.
-    pub fn request<P: Protocol>(&mut self, cluster: &mut Cluster<P>, node: NodeId, command: Command) {
+    pub(super) fn request<P: Protocol>(&mut self, cluster: &mut Cluster<P>, node: NodeId, command: Command) {
         self.asked.push(Request { node, command, past: cluster.delivered(node).to_vec() });
         cluster.request(node, command);
     }
 
     /// Returns whether `node` has been asked to broadcast `command`.
-    pub fn was_asked(&self, node: NodeId, command: Command) -> bool {
+    pub(super) fn was_asked(&self, node: NodeId, command: Command) -> bool {
         self.asked.iter().any(|asked| asked.node == node && asked.command == command)
     }
 
     /// Checks the named properties, and describes the first violation. The liveness properties (Validity and Agreement)
     /// are checked as if the run had ended.
-    pub fn judge<P: Protocol>(&self, cluster: &Cluster<P>, properties: &[&str]) -> Result<(), String>
+    pub(super) fn judge<P: Protocol>(&self, cluster: &Cluster<P>, properties: &[&str]) -> Result<(), String>
     where
         P::Stable: Broadcasts,
     {

@@ -7,12 +7,12 @@ use consensus_protocols::protocols::floodset::{FloodSet, Round};
 use test_support::harness::{A, B, C, Cluster, n};
 
 /// Starts `nodes` nodes, `f` of which may crash.
-pub fn floodset(nodes: u8, f: u64, variant: &str) -> Cluster<FloodSet> {
+pub(super) fn floodset(nodes: u8, f: u64, variant: &str) -> Cluster<FloodSet> {
     Cluster::new(nodes, variant, &[("f", SettingValue::Integer(f))])
 }
 
 /// Starts a round at every node, and delivers all its messages.
-pub fn round(cluster: &mut Cluster<FloodSet>) {
+pub(super) fn round(cluster: &mut Cluster<FloodSet>) {
     cluster.fire_all(Round);
     cluster.settle();
 }

@@ -6,13 +6,13 @@ use test_support::harness::{Cluster, Envelope, Random};
 
 /// Bounds on delays and on disk writes, in microseconds.
 #[derive(Clone, Copy, Debug)]
-pub struct Bounds {
+pub(super) struct Bounds {
     pub delay: (u64, u64),
     pub disk: (u64, u64),
 }
 
 /// A maximum delay Δ of 50 ms, the simulation's default.
-pub const DEFAULT_BOUNDS: Bounds = Bounds { delay: (5_000, 50_000), disk: (100, 500) };
+pub(super) const DEFAULT_BOUNDS: Bounds = Bounds { delay: (5_000, 50_000), disk: (100, 500) };
 
 enum Due<P: Protocol> {
     Message(Envelope<P::Message>),
@@ -25,7 +25,7 @@ const UNTOUCHED: (u64, u64) = (u64::MAX, u64::MAX);
 
 /// The outcome of a fair run.
 #[derive(Clone, Copy, Debug)]
-pub struct Outcome {
+pub(super) struct Outcome {
     /// How long it ran, in microseconds.
     pub time: u64,
     /// Whether it ended because nothing was left to happen.
@@ -96,7 +96,7 @@ impl<P: Protocol> Scheduler<P> {
 }
 
 /// Runs until `done`, until nothing is left to happen, or until `limit` microseconds have passed.
-pub fn run<P: Protocol>(
+pub(super) fn run<P: Protocol>(
     cluster: &mut Cluster<P>,
     bounds: Bounds,
     seed: u64,

@@ -73,7 +73,7 @@ fn figure_7_repair_takes_a_message_per_conflicting_term() {
 
 /// Plays Figure 8 up to (c), with S1 to S5 as nodes 0 to 4. S1 leads term 4, has replicated its entry of term 2 to a
 /// majority, and is the only node with an entry of term 4.
-pub fn figure_8_to_c(variant: &str) -> RaftCluster {
+pub(super) fn figure_8_to_c(variant: &str) -> RaftCluster {
     let mut cluster = Cluster::new(5, variant, PAPER);
     start_from(&mut cluster, &[&[1], &[1], &[1], &[1], &[1]]);
     // (a) S1 is leader of term 2 and replicates index 2 to S2.
@@ -108,7 +108,7 @@ pub fn figure_8_to_c(variant: &str) -> RaftCluster {
 
 /// Plays Figure 8 up to (d). S1 crashes; S5 wins term 5 with the votes of S2, S3 and S4, and its entry of term 3
 /// overwrites index 2.
-pub fn figure_8_to_d(variant: &str) -> RaftCluster {
+pub(super) fn figure_8_to_d(variant: &str) -> RaftCluster {
     let mut cluster = figure_8_to_c(variant);
     cluster.lose_all();
     cluster.crash(n(0));

@@ -22,7 +22,7 @@ const SCHEDULES: &[(&str, Schedule)] = &[
 
 /// Variants that need clocks, membership changes or a long schedule. Only their scenarios test them, in
 /// `tests/integration/engine/library/broken.rs`.
-pub const BY_SCENARIO: &[&str] =
+pub(super) const BY_SCENARIO: &[&str] =
     &["count-old-answers", "entries-before-term", "change-before-commit", "lease-ignores-drift", "no-pre-vote"];
 
 /// Node 2 votes for node 0, restarts, and is asked by node 1 in the same term.

@@ -5,60 +5,60 @@ use consensus_protocols::protocol::Command;
 use consensus_protocols::protocols::vr::{Entry, Report, Vr, VrMessage, VrTimer};
 use test_support::harness::{Cluster, LogOracle, command, n};
 
-pub type Group = Cluster<Vr>;
+pub(super) type Group = Cluster<Vr>;
 
 /// Starts a group with the default settings: node 0 is the primary of view 0.
-pub fn group(nodes: u8) -> Group {
+pub(super) fn group(nodes: u8) -> Group {
     Cluster::new(nodes, "correct", &[])
 }
 
 /// Returns the `serial`-th request of client 1.
-pub fn op(serial: u32) -> Command {
+pub(super) fn op(serial: u32) -> Command {
     command(1, serial)
 }
 
 /// Returns the log entry for request `serial`, first ordered in `view`.
-pub fn entry(view: u32, serial: u32) -> Entry {
+pub(super) fn entry(view: u32, serial: u32) -> Entry {
     Entry { view, command: op(serial) }
 }
 
 /// Returns a log of requests 1, 2, … that were ordered in these views.
-pub fn log(views: &[u32]) -> std::sync::Arc<[Entry]> {
+pub(super) fn log(views: &[u32]) -> std::sync::Arc<[Entry]> {
     views.iter().zip(1..).map(|(view, serial)| entry(*view, serial)).collect()
 }
 
-pub fn prepare(v: u32, serial: u32, at: u32, k: u32) -> VrMessage {
+pub(super) fn prepare(v: u32, serial: u32, at: u32, k: u32) -> VrMessage {
     VrMessage::Prepare { v, m: entry(v, serial), n: at, k }
 }
 
-pub fn prepare_ok(v: u32, at: u32, i: u8) -> VrMessage {
+pub(super) fn prepare_ok(v: u32, at: u32, i: u8) -> VrMessage {
     VrMessage::PrepareOk { v, n: at, i: n(i) }
 }
 
-pub fn start_view_change(v: u32, i: u8) -> VrMessage {
+pub(super) fn start_view_change(v: u32, i: u8) -> VrMessage {
     VrMessage::StartViewChange { v, i: n(i) }
 }
 
-pub fn do_view_change(v: u32, views: &[u32], normal: u32, k: u32, i: u8) -> VrMessage {
+pub(super) fn do_view_change(v: u32, views: &[u32], normal: u32, k: u32, i: u8) -> VrMessage {
     VrMessage::DoViewChange { v, report: Report { normal, l: log(views), k }, i: n(i) }
 }
 
-pub fn start_view(v: u32, views: &[u32], k: u32) -> VrMessage {
+pub(super) fn start_view(v: u32, views: &[u32], k: u32) -> VrMessage {
     VrMessage::StartView { v, l: log(views), k }
 }
 
 /// Builds the RECOVERYRESPONSE of a backup.
-pub fn backup_response(v: u32, x: u32, j: u8) -> VrMessage {
+pub(super) fn backup_response(v: u32, x: u32, j: u8) -> VrMessage {
     VrMessage::RecoveryResponse { v, x, state: None, j: n(j) }
 }
 
 /// Builds the RECOVERYRESPONSE of a primary.
-pub fn primary_response(v: u32, x: u32, views: &[u32], k: u32, j: u8) -> VrMessage {
+pub(super) fn primary_response(v: u32, x: u32, views: &[u32], k: u32, j: u8) -> VrMessage {
     VrMessage::RecoveryResponse { v, x, state: Some((log(views), k)), j: n(j) }
 }
 
 /// Submits each request to `primary`, and delivers all resulting messages.
-pub fn write(group: &mut Group, primary: u8, serials: std::ops::RangeInclusive<u32>) {
+pub(super) fn write(group: &mut Group, primary: u8, serials: std::ops::RangeInclusive<u32>) {
     for serial in serials {
         group.request(n(primary), op(serial));
         group.settle();
@@ -66,23 +66,23 @@ pub fn write(group: &mut Group, primary: u8, serials: std::ops::RangeInclusive<u
 }
 
 /// Fires the node's view-change timer, and delivers all messages between the nodes in `among`.
-pub fn time_out(group: &mut Group, node: u8, among: &[u8]) {
+pub(super) fn time_out(group: &mut Group, node: u8, among: &[u8]) {
     group.fire(n(node), VrTimer::ViewChange);
     group.settle_among(among);
 }
 
 /// Fires the primary's commit timer, which sends COMMIT or repeats a PREPARE, and delivers all resulting messages.
-pub fn heartbeat_round(group: &mut Group, primary: u8) {
+pub(super) fn heartbeat_round(group: &mut Group, primary: u8) {
     group.fire_and_settle(primary, VrTimer::Commit);
 }
 
 /// Returns the request-numbers in the node's log.
-pub fn serials(group: &Group, node: u8) -> Vec<u32> {
+pub(super) fn serials(group: &Group, node: u8) -> Vec<u32> {
     group.commands(node).iter().map(|command| command.serial).collect()
 }
 
 /// Returns the violations of these properties: a view has one primary, every committed operation is in the log of every
 /// later primary, and all replicas execute the same sequence.
-pub fn violations(group: &Group) -> Vec<(&'static str, String)> {
+pub(super) fn violations(group: &Group) -> Vec<(&'static str, String)> {
     LogOracle::default().check(group)
 }

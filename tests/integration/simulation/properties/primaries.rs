@@ -4,7 +4,7 @@
 use super::*;
 use proptest::prelude::*;
 
-pub fn zab(nodes: usize) -> Run {
+pub(super) fn zab(nodes: usize) -> Run {
     Run::new(registry::find("zab").expect("registered"), nodes)
 }
 
@@ -186,7 +186,7 @@ fn a_primary_that_never_broadcasts_may_lack_a_transaction() {
 
 /// A step of a random history. A log grows by broadcasts or by copying another log, possibly with an entry missing.
 #[derive(Clone, Copy, Debug)]
-pub enum Step {
+pub(super) enum Step {
     Lead {
         node: u8,
     },
@@ -212,7 +212,7 @@ pub enum Step {
     },
 }
 
-pub fn step() -> impl Strategy<Value = Step> {
+pub(super) fn step() -> impl Strategy<Value = Step> {
     let node = 0u8..3;
     prop_oneof![
         2 => node.clone().prop_map(|node| Step::Lead { node }),
@@ -237,7 +237,7 @@ struct Node {
 
 /// A reference model that evaluates the definitions over the whole history.
 #[derive(Default)]
-pub struct Definition {
+pub(super) struct Definition {
     nodes: [Node; 3],
     epoch: u64,
     serial: u32,
@@ -253,7 +253,7 @@ impl Definition {
         Command { client: ClientId(1), serial, value: Value(serial) }
     }
 
-    pub fn step(&mut self, run: &mut Run, step: Step) {
+    pub(super) fn step(&mut self, run: &mut Run, step: Step) {
         let at = |node: u8| usize::from(node);
         match step {
             Step::Lead { node } => {

@@ -14,7 +14,7 @@ const MAX_SILENCE_US: u64 = 200_000_000;
 const MAX_PREDICTED_SILENCE_US: u64 = 3_000_000_000;
 
 /// Returns the clauses that the run does not confirm. Proofs and repairs have tests of their own.
-pub fn unconfirmed(world: &World, stall: &Stall) -> Vec<String> {
+pub(super) fn unconfirmed(world: &World, stall: &Stall) -> Vec<String> {
     let explanation = &stall.explanation;
     let mut parts = vec![&explanation.waiting, &explanation.outlook];
     match &stall.cause {
@@ -34,7 +34,7 @@ pub fn unconfirmed(world: &World, stall: &Stall) -> Vec<String> {
 }
 
 /// Applies advice of the form "setting NAME to VALUE" to a scenario, if it is offered as a repair by itself.
-pub fn with_advised_settings(scenario: &Scenario, advice: &str) -> Option<Scenario> {
+pub(super) fn with_advised_settings(scenario: &Scenario, advice: &str) -> Option<Scenario> {
     let (_, advice) = advice.split_once("Setting ").or(advice.split_once("So would setting "))?;
     let mut advised = scenario.clone();
     for setting in scenario.protocol.settings {

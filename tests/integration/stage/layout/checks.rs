@@ -17,7 +17,7 @@ type Checked = Result<(), String>;
 type Check = fn(&Moment<'_>) -> Checked;
 
 /// All checks, each with a description of its failure.
-pub const ALL: [(&str, Check); 15] = [
+pub(super) const ALL: [(&str, Check); 15] = [
     ("something is covered", nothing_overlaps),
     ("something is clipped", inside),
     ("a text exceeds its box", texts_fit),

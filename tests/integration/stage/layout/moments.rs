@@ -28,7 +28,7 @@ use std::collections::BTreeSet;
 use test_support::cases::{Case, cases};
 
 /// The number of moments that are sampled in one visit.
-pub const SAMPLES: u64 = 25;
+pub(super) const SAMPLES: u64 = 25;
 
 /// `[width, maximum height, font size, side panel width]` in px, for phones, an embed, the workbench, laptops and
 /// projectors. A panel of width 0 appears below the rows.
@@ -46,7 +46,7 @@ const WINDOWS: [[f64; 4]; 10] = [
 ];
 
 /// The stage at one moment, and the run behind it.
-pub struct Moment<'a> {
+pub(super) struct Moment<'a> {
     visitor: u64,
     pub world: &'a World,
     pub room: Room,
@@ -59,7 +59,7 @@ pub struct Moment<'a> {
 
 impl Moment<'_> {
     /// Returns how to find this moment again.
-    pub fn describe(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         let (scenario, beat) = (self.world.scenario(), self.frame_state.beat.map(|beat| &beat.name));
         let (visitor, protocol, event) = (self.visitor, scenario.protocol.id, self.world.events());
         format!(
@@ -69,12 +69,12 @@ impl Moment<'_> {
     }
 
     /// Returns whether the messages have stopped moving.
-    pub fn is_at_rest(&self) -> bool {
+    pub(super) fn is_at_rest(&self) -> bool {
         self.frame_state.beat.map_or(!self.frame_state.playing, |_| self.frame_state.progress >= 1.0)
     }
 
     /// Counts the features that this moment exercises, so that the test can assert its coverage.
-    pub fn features(&self) -> [(&'static str, usize); 15] {
+    pub(super) fn features(&self) -> [(&'static str, usize); 15] {
         let Layout { board, flow, .. } = &self.layout;
         let cards = || board.rows.iter().flat_map(|row| &row.inbox.cards);
         let is_large = self.room.width > 55.0 * self.room.font && self.room.height >= board.height;
@@ -110,7 +110,7 @@ impl Moment<'_> {
 }
 
 /// Plays one visit. Consecutive seeds go through all protocols and networks, and every fourth opens a shipped scenario.
-pub fn visit(seed: u64, mut examine: impl FnMut(&Moment<'_>)) {
+pub(super) fn visit(seed: u64, mut examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
     if seed % 4 == 3 {
         let scenario = library::LIBRARY[random.below(library::LIBRARY.len() as u64) as usize].try_scenario().unwrap();

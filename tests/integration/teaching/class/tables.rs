@@ -6,16 +6,16 @@ use consensus_teaching::class::{self, Mark, Table, bounds};
 use test_support::user_files::{ADDRESS, RUN, case, challenge, solution, wrap};
 
 /// Parses `text` as a table, after replacing each `LINK` with a link to a correct solution.
-pub fn table(text: &str) -> Table {
+pub(super) fn table(text: &str) -> Table {
     Table::read(text.replace("LINK", &format!("{ADDRESS}{}", *RUN)).as_bytes()).expect(text)
 }
 
 /// Returns the name and the first answer of each row.
-pub fn answers(table: &Table) -> Vec<(&str, String)> {
+pub(super) fn answers(table: &Table) -> Vec<(&str, String)> {
     table.rows.iter().map(|row| (row.name.as_str(), row.first_answer())).collect()
 }
 
-pub fn marks(table: &Table) -> Vec<Mark> {
+pub(super) fn marks(table: &Table) -> Vec<Mark> {
     class::mark_all(&challenge("unseat-a-leader"), &table.rows, 1).collect()
 }
 

@@ -9,7 +9,7 @@ use consensus_simulation::simulation::{Event, Random, World};
 use consensus_views::setup;
 use test_support::cases::Case;
 
-pub fn player(scenario: &Scenario) -> Player {
+pub(super) fn player(scenario: &Scenario) -> Player {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
     let mut player = Player::new(Session::try_new(scenario.clone()).unwrap(), options, || 0.0);
     player.start(scenario).unwrap();
@@ -17,7 +17,7 @@ pub fn player(scenario: &Scenario) -> Player {
 }
 
 /// Returns the events of a run without their times, which a script can move by a microsecond.
-pub fn events(world: &World) -> Vec<Event> {
+pub(super) fn events(world: &World) -> Vec<Event> {
     world.trace().events.iter().map(|event| Event { at: 0, ..*event }).collect()
 }
 
@@ -71,7 +71,7 @@ fn random_action(random: &mut Random, world: &World) -> Option<Action> {
 }
 
 /// Returns the player at the random moment from which the lecturer makes a lesson step or a slide.
-pub fn at_some_moment(case: Case) -> Player {
+pub(super) fn at_some_moment(case: Case) -> Player {
     let mut random = Random::stream(case.seed, 7);
     let mut player = player(&scenario(case, &mut random));
     let manual = player.session().world().network().manual();

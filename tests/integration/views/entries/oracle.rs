@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry as its protocol identifies it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct EntryId {
+pub(super) struct EntryId {
     pub index: u64,
     /// `None` where an index and a command identify an entry.
     epoch: Option<u64>,
@@ -16,7 +16,7 @@ pub struct EntryId {
 }
 
 impl EntryId {
-    pub fn new(world: &World, index: u64, epoch: u64, name: &str) -> EntryId {
+    pub(super) fn new(world: &World, index: u64, epoch: u64, name: &str) -> EntryId {
         let has_epoch = ["raft", "zab", "vr"].contains(&world.scenario().protocol.id);
         EntryId { index, epoch: has_epoch.then_some(epoch), name: name.to_owned() }
     }
@@ -32,7 +32,7 @@ fn name(world: &World, command: Command) -> String {
 }
 
 #[derive(Default)]
-pub struct Oracle {
+pub(super) struct Oracle {
     /// The nodes that have accepted an entry in an epoch.
     acceptors: BTreeMap<(EntryId, u64), NodeSet>,
     pub chosen: BTreeSet<EntryId>,
@@ -44,7 +44,7 @@ pub struct Oracle {
 
 impl Oracle {
     /// Reads the node of the last event. Call it after every event.
-    pub fn observe(&mut self, world: &World) {
+    pub(super) fn observe(&mut self, world: &World) {
         let Some(node) = world.trace().events.last().map(|event| event.node) else { return };
         let Some(summary) = world.cluster().summary(node) else { return };
         if world.byzantine_config().nodes.contains(node) {

@@ -11,7 +11,7 @@ use consensus_views::setup;
 /// The number of times that a run draws a fault or a repair.
 const FAULTS: u32 = 6;
 
-pub fn scenario(protocol: &str, seed: u64) -> Scenario {
+pub(super) fn scenario(protocol: &str, seed: u64) -> Scenario {
     let mut random = Random::stream(seed, 1);
     let protocol = registry::find(protocol).unwrap();
     let nodes = [3, 3, 4, 4, 5, 5, 6, 2, 1][random.below(9) as usize];
@@ -31,7 +31,7 @@ pub fn scenario(protocol: &str, seed: u64) -> Scenario {
 }
 
 /// Plays a run. After each event, it calls `visit` and says whether the moment should be examined.
-pub fn play(scenario: Scenario, mut visit: impl FnMut(&Session, bool)) -> Session {
+pub(super) fn play(scenario: Scenario, mut visit: impl FnMut(&Session, bool)) -> Session {
     let mut random = Random::stream(scenario.seed, 2);
     let nodes = u64::from(scenario.nodes);
     let mut session = Session::try_new(scenario).unwrap();

@@ -56,7 +56,7 @@ impl<P: Protocol> Walk<P> {
         Walk::new(cluster, random)
     }
 
-    pub fn any_node(&mut self) -> NodeId {
+    fn any_node(&mut self) -> NodeId {
         self.random.node(&self.cluster)
     }
 

@@ -8,7 +8,7 @@ use std::sync::{Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
 /// Runs the named stages and suites, or the short suite if `names` is empty. No stage starts after one has failed.
-pub fn test(names: &[String]) -> Result<()> {
+pub(crate) fn test(names: &[String]) -> Result<()> {
     validate_names(names)?;
     let is_named = |wanted: &str| names.iter().any(|name| name == wanted);
     let mut foreground = Vec::new();

@@ -6,19 +6,19 @@ use std::io::IsTerminal;
 use std::process::Command;
 
 /// Returns how to install `packages` manually.
-pub fn install_instructions(packages: &[&str]) -> String {
+pub(super) fn install_instructions(packages: &[&str]) -> String {
     match find("apt-get") {
         Some(_) => format!("apt-get install {}", packages.join(" ")),
         None => format!("your system's packages for {}", packages.join(", ")),
     }
 }
 
-pub fn is_root() -> bool {
+pub(super) fn is_root() -> bool {
     output(command("id").arg("-u")).as_deref() == Some("0")
 }
 
 /// Updates the package lists, and installs `packages`.
-pub fn install(packages: &[&str]) -> Result<()> {
+pub(super) fn install(packages: &[&str]) -> Result<()> {
     // A fresh machine has empty package lists. Ignore a failed update, such as from an unreachable third-party source,
     // because the existing lists may be enough.
     let _ = run(apt_get()?.arg("update"));

@@ -13,7 +13,7 @@ const WITHOUT_AVX512: &str =
     "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ";
 
 /// Returns the command that compiles and installs a program.
-pub fn from_source(package: &str, version: &str, options: &[&str]) -> Command {
+pub(super) fn from_source(package: &str, version: &str, options: &[&str]) -> Command {
     let mut install = cargo(&["install", package, "--version", version]);
     install
         .args(options)
@@ -29,12 +29,12 @@ pub fn from_source(package: &str, version: &str, options: &[&str]) -> Command {
 }
 
 /// Returns the temporary folder in which tools are built.
-pub fn build_folder() -> PathBuf {
+pub(super) fn build_folder() -> PathBuf {
     project::tools().join("build")
 }
 
 /// Installs a prebuilt binary with `cargo binstall` or `micromamba` if possible, and otherwise compiles from source.
-pub fn install(package: &str, version: &str, options: &[&str]) -> Result<()> {
+pub(super) fn install(package: &str, version: &str, options: &[&str]) -> Result<()> {
     if find("cargo-binstall").is_some() {
         let wanted = format!("{package}@{version}");
         let mut binstall = cargo(&["binstall", "--no-confirm", "--root"]);

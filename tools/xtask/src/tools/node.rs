@@ -7,16 +7,16 @@ use std::env;
 use std::process::{Command, Stdio};
 
 /// The oldest version that runs the built page. Debian 12 has an older one.
-pub const MIN_VERSION: (u32, u32) = (20, 16);
+pub(super) const MIN_VERSION: (u32, u32) = (20, 16);
 /// The names of the Debian packages.
-pub const PACKAGES: &[&str] = &["nodejs", "npm"];
+pub(super) const PACKAGES: &[&str] = &["nodejs", "npm"];
 
 /// The version to install if the system's Node is unusable.
 const FALLBACK_NODE_VERSION: &str = "22.23.3";
 const FALLBACK_NPM_VERSION: &str = "10.9.11";
 
 /// Returns whether Node is recent, and npm runs under it.
-pub fn is_usable() -> bool {
+pub(super) fn is_usable() -> bool {
     version_output("node", "v")
         .and_then(|printed| parse_version(&printed))
         .is_some_and(|version| version >= MIN_VERSION)
@@ -31,7 +31,7 @@ fn parse_version(printed: &str) -> Option<(u32, u32)> {
 
 /// Installs Node and npm as system packages. If those are unusable on Linux, installs newer ones into the project's
 /// tools folder.
-pub fn install() -> Result<()> {
+pub(super) fn install() -> Result<()> {
     if find_in_system("node").is_none() || find_in_system("npm").is_none() {
         apt::install(PACKAGES)?;
     }

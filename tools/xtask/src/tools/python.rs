@@ -17,18 +17,18 @@ fn installed_requirements() -> PathBuf {
 }
 
 /// Returns the commands that install the packages of a requirements file.
-pub fn install_instructions(requirements: &Path) -> String {
+pub(super) fn install_instructions(requirements: &Path) -> String {
     format!("python3 -m venv {}, then pip install -r {}", environment().display(), requirements.display())
 }
 
 /// Returns whether the packages of a requirements file are installed.
-pub fn is_installed(requirements: &Path) -> bool {
+pub(super) fn is_installed(requirements: &Path) -> bool {
     fs::read(installed_requirements())
         .is_ok_and(|installed| fs::read(requirements).is_ok_and(|wanted| wanted == installed))
 }
 
 /// Makes a new environment with the packages of a requirements file.
-pub fn install(requirements: &Path) -> Result<()> {
+pub(super) fn install(requirements: &Path) -> Result<()> {
     let python = if find("python3").is_some() { "python3" } else { "python" };
     run(command(python).args(["-m", "venv", "--clear"]).arg(environment()))?;
     let pip = ["-m", "pip", "install", "--quiet", "--no-compile", "--requirement"];

@@ -66,25 +66,25 @@ struct Archive {
 }
 
 /// Returns the version of wasm-bindgen in the lock file, which the command-line tool must match exactly.
-pub fn version() -> String {
+pub(super) fn version() -> String {
     let lock = fs::read_to_string(project::root().join("Cargo.lock")).unwrap_or_default();
     let mut lines = lock.lines().skip_while(|line| *line != "name = \"wasm-bindgen\"");
     let version = lines.nth(1).and_then(|line| line.strip_prefix("version = \""));
     version.and_then(|rest| rest.strip_suffix('"')).unwrap_or("(not in Cargo.lock)").to_owned()
 }
 
-pub fn is_installed() -> bool {
+pub(super) fn is_installed() -> bool {
     has_version("wasm-bindgen", &version()) && PROGRAMS.iter().all(|program| find(program).is_some())
 }
 
 /// Returns the command that compiles and installs the programs.
-pub fn from_source() -> Command {
+pub(super) fn from_source() -> Command {
     crates::from_source(PACKAGE, &version(), SOURCE_OPTIONS)
 }
 
 /// Tries the official release first, and then the source with its locked dependencies, because newer ones may need a
 /// newer Rust. The last attempt omits the lock file, because a registry mirror may lack a locked version.
-pub fn install() -> Result<()> {
+pub(super) fn install() -> Result<()> {
     let Err(error) = install_prebuilt() else { return Ok(()) };
     println!("The prebuilt wasm-bindgen is unavailable ({error:#}). Compiling it, which takes a few minutes …");
     let Err(error) = run(&mut from_source()) else { return Ok(()) };

@@ -156,7 +156,7 @@ impl Detector<'_> {
 
 /// Returns whether an earlier cluster is still running: after a new cluster has elected its first leader, nodes still
 /// accept requests from a leader that was elected before the segment.
-pub fn is_earlier_cluster_running(segment: &Segment<'_>) -> bool {
+pub(crate) fn is_earlier_cluster_running(segment: &Segment<'_>) -> bool {
     let mut candidacies = BTreeSet::new();
     let mut has_first_election = false;
     let mut has_leader = false;

@@ -17,7 +17,7 @@ use search::{Search, Stop};
 
 /// The result of a search.
 #[derive(Debug)]
-pub enum Past {
+pub(super) enum Past {
     Found(Vec<Leadership>),
     /// No history exists: whatever happened in later terms, this term cannot have had a leader.
     Impossible(Term),
@@ -29,7 +29,7 @@ const HIDDEN_LEADER_LIMITS: [usize; 5] = [0, 1, 2, 3, usize::MAX];
 
 /// Searches for a history. The first pass uses only entries that still exist; the second also allows vanished ones,
 /// which have been overwritten in every known log.
-pub fn find(cluster: &Cluster, effort: Effort) -> Past {
+pub(super) fn find(cluster: &Cluster, effort: Effort) -> Past {
     let budget = match effort {
         Effort::Quick => 400_000,
         Effort::Full => 100_000_000,

@@ -6,7 +6,7 @@ use crate::raft::cluster::Cluster;
 /// Either one term that must have had a leader, or a range of terms that left no trace in the logs. A range ends at any
 /// node's maximum term, so each node can take part in either all of its terms or none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Period {
+pub(super) struct Period {
     pub first: Term,
     pub last: Term,
     /// Whether a known log has an entry of the term.
@@ -17,7 +17,7 @@ pub struct Period {
 
 impl Period {
     /// Returns all periods, the earliest first.
-    pub fn all(cluster: &Cluster) -> Vec<Period> {
+    pub(super) fn all(cluster: &Cluster) -> Vec<Period> {
         let mut periods: Vec<Period> = Vec::new();
         let latest_shown = cluster.latest_shown();
         for term in 1..=cluster.latest() {
@@ -39,12 +39,12 @@ impl Period {
     }
 
     /// Returns whether it must have had a leader.
-    pub fn has_leader(&self) -> bool {
+    pub(crate) fn has_leader(&self) -> bool {
         self.has_entries || self.leader.is_some()
     }
 
     /// Returns the number of its terms.
-    pub fn terms(&self) -> usize {
+    pub(crate) fn terms(&self) -> usize {
         usize::from(self.last - self.first) + 1
     }
 }

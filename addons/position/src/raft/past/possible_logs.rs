@@ -13,10 +13,10 @@ use crate::raft::cluster::Cluster;
 use crate::raft::history::{Log, last_term};
 
 /// The id of the empty log.
-pub const EMPTY: usize = 0;
+pub(super) const EMPTY: usize = 0;
 
 /// All possible past logs: the prefixes of known logs in order of length, then the logs with a vanished entry.
-pub struct PossibleLogs {
+pub(super) struct PossibleLogs {
     pub logs: Vec<Log>,
     /// The number of logs without a vanished entry.
     surviving: usize,
@@ -30,7 +30,7 @@ pub struct PossibleLogs {
 
 impl PossibleLogs {
     /// Enumerates the logs, or returns `None` if there are more than [`CAPACITY`].
-    pub fn new(cluster: &Cluster, periods: &[Period], with_vanished: bool) -> Option<PossibleLogs> {
+    pub(super) fn new(cluster: &Cluster, periods: &[Period], with_vanished: bool) -> Option<PossibleLogs> {
         let prefixes = cluster.known().flat_map(|(_, log)| (1..=log.len()).map(|length| log[..length].to_vec()));
         let mut logs: Vec<Log> = prefixes.chain([Log::new()]).collect();
         logs.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
@@ -87,17 +87,17 @@ impl PossibleLogs {
     }
 
     /// Returns the id of `log`, which must be a prefix of a known log.
-    pub fn id_of(&self, log: &[Term]) -> usize {
+    pub(crate) fn id_of(&self, log: &[Term]) -> usize {
         self.logs.iter().position(|known| known == log).expect("a prefix of a known log")
     }
 
     /// Returns whether a log ends in a vanished entry.
-    pub fn has_vanished(&self, log: usize) -> bool {
+    pub(crate) fn has_vanished(&self, log: usize) -> bool {
         log >= self.surviving
     }
 
     /// Returns the ids of the logs that satisfy `predicate`.
-    pub fn matching(&self, predicate: impl Fn(&[Term]) -> bool) -> LogSet {
+    pub(crate) fn matching(&self, predicate: impl Fn(&[Term]) -> bool) -> LogSet {
         (0..self.logs.len()).filter(|&log| predicate(&self.logs[log])).collect()
     }
 }

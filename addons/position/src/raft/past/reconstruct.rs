@@ -22,7 +22,7 @@ const TIMELY_COPY_COST: usize = 2;
 const LATE_COPY_COST: usize = 3;
 
 /// One term on the search path.
-pub struct Step {
+pub(super) struct Step {
     pub period: usize,
     pub leader: usize,
     /// The leader's log at the start of the term.
@@ -34,7 +34,7 @@ pub struct Step {
 }
 
 /// Returns the history for `path`, which lists the latest term first, or `None` if it violates Raft's rules.
-pub fn reconstruct(
+pub(crate) fn reconstruct(
     cluster: &Cluster,
     periods: &[Period],
     possible: &PossibleLogs,

@@ -27,7 +27,7 @@ type State = [LogSet; MAX_NODES];
 const STATE_COST: u64 = 20;
 
 /// Why a search ends early.
-pub enum Stop {
+pub(super) enum Stop {
     Found(Vec<Leadership>),
     OutOfWork,
 }
@@ -63,7 +63,7 @@ struct LeaderChoice {
     log: usize,
 }
 
-pub struct Search<'a> {
+pub(super) struct Search<'a> {
     cluster: &'a Cluster,
     periods: &'a [Period],
     possible: &'a PossibleLogs,
@@ -80,7 +80,7 @@ pub struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    pub fn new(cluster: &'a Cluster, periods: &'a [Period], possible: &'a PossibleLogs, work_left: u64) -> Self {
+    pub(super) fn new(cluster: &'a Cluster, periods: &'a [Period], possible: &'a PossibleLogs, work_left: u64) -> Self {
         let facts = periods.iter().map(|period| PeriodFacts::of(period, cluster, possible)).collect();
         let visits = periods.iter().map(|_| Vec::new()).collect();
         let path = Vec::new();
@@ -89,7 +89,7 @@ impl<'a> Search<'a> {
     }
 
     /// Tries all histories with at most `hidden_leaders` hidden leaders. Returns `Ok` if none leads to the logs.
-    pub fn run(&mut self, hidden_leaders: usize) -> Result<(), Stop> {
+    pub(super) fn run(&mut self, hidden_leaders: usize) -> Result<(), Stop> {
         let mut state = State::default();
         for (node, final_log) in self.cluster.logs.iter().enumerate() {
             state[node] = match final_log {

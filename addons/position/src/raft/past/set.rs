@@ -3,39 +3,39 @@
 use std::ops::{BitAnd, BitOr};
 
 /// The maximum number of logs.
-pub const CAPACITY: usize = 256;
+pub(crate) const CAPACITY: usize = 256;
 
 const WORD_BITS: usize = u64::BITS as usize;
 
 /// A set of log ids below [`CAPACITY`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct LogSet([u64; CAPACITY / WORD_BITS]);
+pub(super) struct LogSet([u64; CAPACITY / WORD_BITS]);
 
 impl LogSet {
-    pub fn of(log: usize) -> LogSet {
+    pub(super) fn of(log: usize) -> LogSet {
         LogSet::from_iter([log])
     }
 
-    pub fn is_empty(self) -> bool {
+    pub(super) fn is_empty(self) -> bool {
         self == LogSet::default()
     }
 
-    pub fn contains(self, log: usize) -> bool {
+    pub(super) fn contains(self, log: usize) -> bool {
         self.0[log / WORD_BITS] >> (log % WORD_BITS) & 1 == 1
     }
 
-    pub fn is_subset(&self, other: &LogSet) -> bool {
+    pub(crate) fn is_subset(&self, other: &LogSet) -> bool {
         self.0.iter().zip(&other.0).all(|(own, other)| own & !other == 0)
     }
 
     /// Returns the highest id.
-    pub fn last(self) -> Option<usize> {
+    pub(super) fn last(self) -> Option<usize> {
         let word = self.0.iter().rposition(|&word| word != 0)?;
         Some(word * WORD_BITS + self.0[word].ilog2() as usize)
     }
 
     /// Iterates over the ids in descending order.
-    pub fn iter(mut self) -> impl Iterator<Item = usize> {
+    pub(super) fn iter(mut self) -> impl Iterator<Item = usize> {
         std::iter::from_fn(move || {
             let log = self.last()?;
             self.0[log / WORD_BITS] ^= 1 << (log % WORD_BITS);

@@ -25,7 +25,7 @@ const STEP_DOWN_STEPS: usize = 2;
 
 /// The context of a term in the run, used to estimate the cost of later steps.
 #[derive(Clone, Copy)]
-pub struct Lookahead<'a> {
+pub(super) struct Lookahead<'a> {
     /// Whether the term comes before the position is reached.
     pub is_past: bool,
     /// The next term that has a leader.
@@ -33,7 +33,7 @@ pub struct Lookahead<'a> {
 }
 
 /// The outcome of an election, for its caption.
-pub struct Election {
+pub(super) struct Election {
     /// The terms since the last one that any node had seen.
     pub skipped: Range<Term>,
     /// Whether the candidate still led an earlier term, and had to restart.
@@ -43,7 +43,11 @@ pub struct Election {
 }
 
 /// Elects the leader. Its first AppendEntries stay in flight if they would copy entries that the term does not copy.
-pub fn play(simulation: &mut Simulation, term: &Leadership, lookahead: Lookahead<'_>) -> Result<Election, ScriptError> {
+pub(super) fn play(
+    simulation: &mut Simulation,
+    term: &Leadership,
+    lookahead: Lookahead<'_>,
+) -> Result<Election, ScriptError> {
     let leader = term.leader;
     let failure = || ScriptError::ElectionFailed { term: term.term };
     let skipped = simulation.latest_term() + 1..term.term;

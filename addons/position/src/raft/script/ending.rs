@@ -12,14 +12,14 @@ use std::collections::BTreeSet;
 const FAILED_ELECTION_STEPS: usize = 4;
 
 /// What has happened after the last term.
-pub struct Ending {
+pub(super) struct Ending {
     /// The nodes whose current terms have risen.
     pub raised: Vec<usize>,
     pub crashed: Vec<usize>,
 }
 
 /// Plays the final steps. Fails if they do not produce the given terms and leader.
-pub fn play(simulation: &mut Simulation) -> Result<Ending, ScriptError> {
+pub(super) fn play(simulation: &mut Simulation) -> Result<Ending, ScriptError> {
     let input = simulation.input.clone();
     let target_terms = target_terms(simulation);
     let raised: Vec<usize> = simulation.rows().filter(|&node| target_terms[node] > simulation.term(node)).collect();

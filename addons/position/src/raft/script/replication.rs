@@ -14,7 +14,7 @@ const MAX_HEARTBEATS: usize = 3;
 
 /// Returns whether some follower must receive only part of the log with which its leader was elected. The run must then
 /// send one entry per AppendEntries, because a batch would carry them all.
-pub fn needs_single_entry_batches(mut logs: Vec<Log>, terms: &[Leadership]) -> bool {
+pub(crate) fn needs_single_entry_batches(mut logs: Vec<Log>, terms: &[Leadership]) -> bool {
     terms.iter().any(|term| {
         let is_partial = term.copies.iter().any(|&(_, length)| length < logs[term.leader].len());
         term.apply(&mut logs);
@@ -23,13 +23,13 @@ pub fn needs_single_entry_batches(mut logs: Vec<Log>, terms: &[Leadership]) -> b
 }
 
 /// Returns the leader of a term, and the followers that get at least `length` of its entries.
-pub fn holders(term: &Leadership, length: usize) -> NodeSet {
+pub(super) fn holders(term: &Leadership, length: usize) -> NodeSet {
     let followers = term.copies.iter().filter(|&&(_, copied)| copied >= length).map(|&(follower, _)| follower);
     followers.chain([term.leader]).map(node_id).collect()
 }
 
 /// Appends and replicates the entries of `term`. Afterwards no message is in flight.
-pub fn play(simulation: &mut Simulation, term: &Leadership) -> Result<(), ScriptError> {
+pub(super) fn play(simulation: &mut Simulation, term: &Leadership) -> Result<(), ScriptError> {
     let leader = term.leader;
     let initial_len = simulation.log(term.leader).len();
     for &(follower, length) in term.copies.iter().filter(|&&(_, length)| length < initial_len) {

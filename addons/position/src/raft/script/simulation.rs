@@ -19,7 +19,7 @@ const MIN_TIMEOUTS_TO_ISOLATE: Term = 2;
 
 /// A running Raft cluster and the input that it should reproduce.
 #[derive(Clone)]
-pub struct Simulation {
+pub(super) struct Simulation {
     pub player: Player,
     pub input: Rc<Logs>,
     /// Whether an AppendEntries carries at most one entry.
@@ -29,7 +29,7 @@ pub struct Simulation {
 }
 
 impl Simulation {
-    pub fn new(input: Rc<Logs>, single_entry_batches: bool) -> Result<Simulation, ScriptError> {
+    pub(super) fn new(input: Rc<Logs>, single_entry_batches: bool) -> Result<Simulation, ScriptError> {
         let mut settings = json!({ "pre_vote": false, "check_quorum": false, "no_op": false });
         if single_entry_batches {
             settings["max_batch"] = 1.into();
@@ -38,12 +38,12 @@ impl Simulation {
         Ok(Simulation { player, input, single_entry_batches, next_command: 0 })
     }
 
-    pub fn rows(&self) -> Range<usize> {
+    pub(super) fn rows(&self) -> Range<usize> {
         0..self.input.nodes.len()
     }
 
     /// Returns the nodes of the rows that meet a condition.
-    pub fn nodes_where(&self, condition: impl Fn(usize) -> bool) -> NodeSet {
+    pub(crate) fn nodes_where(&self, condition: impl Fn(usize) -> bool) -> NodeSet {
         self.rows().filter(|&node| condition(node)).map(node_id).collect()
     }
 
@@ -53,46 +53,46 @@ impl Simulation {
         &nodes.members[node].disk
     }
 
-    pub fn term(&self, node: usize) -> Term {
+    pub(super) fn term(&self, node: usize) -> Term {
         self.disk(node).current_term as Term
     }
 
     /// Returns the highest current term.
-    pub fn latest_term(&self) -> Term {
+    pub(crate) fn latest_term(&self) -> Term {
         self.rows().map(|node| self.term(node)).max().unwrap_or(0)
     }
 
     /// Returns whether a node has voted for `candidate` in the candidate's current term.
-    pub fn has_voted(&self, node: usize, candidate: usize) -> bool {
+    pub(crate) fn has_voted(&self, node: usize, candidate: usize) -> bool {
         self.term(node) == self.term(candidate) && self.disk(node).voted_for == Some(node_id(candidate))
     }
 
-    pub fn log(&self, node: usize) -> Log {
+    pub(super) fn log(&self, node: usize) -> Log {
         let log = &self.disk(node).log;
         (1..=log.last_index()).filter_map(|index| log.get(index)).map(|entry| entry.term as Term).collect()
     }
 
-    pub fn logs(&self) -> Vec<Log> {
+    pub(super) fn logs(&self) -> Vec<Log> {
         self.rows().map(|node| self.log(node)).collect()
     }
 
-    pub fn is_up(&self, node: usize) -> bool {
+    pub(crate) fn is_up(&self, node: usize) -> bool {
         self.player.world().up().contains(node_id(node))
     }
 
     /// Returns whether a node believes that it leads.
-    pub fn leads(&self, node: usize) -> bool {
+    pub(super) fn leads(&self, node: usize) -> bool {
         self.player.world().leadership(node_id(node)).is_some()
     }
 
     /// Returns the term that a node has in the position, if that is given.
-    pub fn given_term(&self, node: usize) -> Option<Term> {
+    pub(crate) fn given_term(&self, node: usize) -> Option<Term> {
         let as_leader = self.input.leader.filter(|leader| leader.node == node).and_then(|leader| leader.term);
         as_leader.or(self.input.nodes[node].term)
     }
 
     /// Returns the logs and the crashed nodes under the given names. Only given commands are shown.
-    pub fn state(&self) -> Position {
+    pub(super) fn state(&self) -> Position {
         let server = |node: usize| {
             let entry = |(offset, term)| Some(Entry { term, command: self.command(offset, term).map(str::to_owned) });
             let log = self.log(node).into_iter().enumerate().map(entry).collect();
@@ -102,7 +102,7 @@ impl Simulation {
     }
 
     /// Crashes and restarts a node if it leads.
-    pub fn step_down(&mut self, node: usize) -> Result<(), ScriptError> {
+    pub(crate) fn step_down(&mut self, node: usize) -> Result<(), ScriptError> {
         if self.leads(node) {
             self.player.crash(node)?;
             self.player.restart(node)?;
@@ -111,13 +111,13 @@ impl Simulation {
     }
 
     /// Starts an election in a node's next term.
-    pub fn time_out(&mut self, node: usize) -> Result<(), ScriptError> {
+    pub(crate) fn time_out(&mut self, node: usize) -> Result<(), ScriptError> {
         self.step_down(node)?;
         self.player.fire(node, "Election")
     }
 
     /// Lets a node time out until it is in `term`, and delivers none of its messages.
-    pub fn time_out_until(&mut self, node: usize, term: Term) -> Result<(), ScriptError> {
+    pub(crate) fn time_out_until(&mut self, node: usize, term: Term) -> Result<(), ScriptError> {
         let timeouts = term.saturating_sub(self.term(node));
         if timeouts >= MIN_TIMEOUTS_TO_ISOLATE {
             self.player.connect(node, NodeSet::of(node_id(node)))?;
@@ -126,7 +126,7 @@ impl Simulation {
     }
 
     /// Lets a leader append entries until its log has this length.
-    pub fn append_until(&mut self, leader: usize, length: usize) -> Result<(), ScriptError> {
+    pub(crate) fn append_until(&mut self, leader: usize, length: usize) -> Result<(), ScriptError> {
         for offset in self.log(leader).len()..length {
             let given = self
                 .command(offset, self.term(leader))

@@ -10,16 +10,16 @@ use consensus_simulation::english::{and, count, form, number};
 use std::collections::BTreeSet;
 
 /// The title of the run that reaches a position.
-pub const TITLE: &str = "One way to reach these Raft logs";
+pub(crate) const TITLE: &str = "One way to reach these Raft logs";
 
 /// Returns the introduction of a run that ends at the position.
-pub fn at_position(input: &Logs) -> String {
+pub(crate) fn at_position(input: &Logs) -> String {
     let advice = "Step back to see how. To play on, select a node: crash it, or fire its Election timer.";
     with_renaming(input, "The run has reached the position.".to_owned(), Some(advice))
 }
 
 /// Returns the introduction of a run that continues from the position.
-pub fn after_position(input: &Logs, future: &[Leadership]) -> String {
+pub(crate) fn after_position(input: &Logs, future: &[Leadership]) -> String {
     let terms = future.iter().map(|term| format!("{} leads term {}", node_id(term.leader), term.term));
     let next = (!future.is_empty()).then(|| format!("Next, {}.", and(terms)));
     with_renaming(input, "The run opens at the position.".to_owned(), next.as_deref())
@@ -35,7 +35,7 @@ fn with_renaming(input: &Logs, first: String, last: Option<&str>) -> String {
         .join(" ")
 }
 
-pub fn title(input: &Logs, term: &Leadership, already_leads: bool) -> String {
+pub(super) fn title(input: &Logs, term: &Leadership, already_leads: bool) -> String {
     format!(
         "{} {} term {}",
         input.nodes[term.leader].name,
@@ -45,7 +45,7 @@ pub fn title(input: &Logs, term: &Leadership, already_leads: bool) -> String {
 }
 
 /// Describes the events of a term. `before` holds the logs at its start.
-pub fn caption(
+pub(crate) fn caption(
     input: &Logs,
     term: &Leadership,
     restarted: &[usize],
@@ -69,7 +69,7 @@ pub fn caption(
 }
 
 /// Returns what happens between the last term and the position, if anything does.
-pub fn ending(input: &Logs, Ending { raised, crashed }: &Ending) -> Option<String> {
+pub(crate) fn ending(input: &Logs, Ending { raised, crashed }: &Ending) -> Option<String> {
     let terms = form(raised.len(), "term", "terms");
     let mut events = Vec::new();
     if !raised.is_empty() {

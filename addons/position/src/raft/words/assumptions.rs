@@ -6,7 +6,7 @@ use consensus_simulation::english::{count, form};
 
 /// Describes the assumed protocol, cluster size and terms. For logs that can occur, it adds the assumptions about
 /// future events.
-pub fn assumptions(context: Context<'_>, is_possible: bool) -> String {
+pub(crate) fn assumptions(context: Context<'_>, is_possible: bool) -> String {
     let cluster = context.cluster;
     let terms = match (cluster.latest(), cluster.leader) {
         (ANY_TERM, _) if cluster.max_terms.iter().all(|&max_term| max_term == ANY_TERM) => "any current terms".into(),

@@ -11,7 +11,7 @@ use crate::position::Term;
 use consensus_simulation::english::{capitalized, form};
 
 /// Describes which entries of `safe` are chosen, as far as the position shows it.
-pub fn describe_chosen(context: Context<'_>, safe: &[Term]) -> Finding {
+pub(crate) fn describe_chosen(context: Context<'_>, safe: &[Term]) -> Finding {
     let is_on_majority = |length: &usize| context.holders(&safe[..*length]).len() >= context.cluster.majority();
     let on_majority = (1..=safe.len()).take_while(is_on_majority).count();
     let mut sentences = Vec::new();

@@ -14,7 +14,7 @@ use consensus_simulation::english::{and, form, number, or};
 use consensus_simulation::sorting::CompactSort;
 
 /// Explains an election in which too many nodes cannot have voted for the leader.
-pub fn lost_election(context: Context<'_>, election: &Election<'_>) -> Finding {
+pub(crate) fn lost_election(context: Context<'_>, election: &Election<'_>) -> Finding {
     let term = election.term;
     let cluster = context.cluster;
     let mut finding = describe_candidate(context, term, election.log);
@@ -114,7 +114,7 @@ fn explain_rejections(context: Context<'_>, election: &Election<'_>, nodes: &[us
 }
 
 /// Explains an impossible election that counting votes does not refute, but the exhaustive search does.
-pub fn no_order_of_leaders(context: Context<'_>, term: Term) -> Finding {
+pub(crate) fn no_order_of_leaders(context: Context<'_>, term: Term) -> Finding {
     let cluster = context.cluster;
     let Some(log) = cluster.elected_with(term) else {
         return Finding::new(format!(
@@ -160,7 +160,7 @@ fn describe_possible_senders(context: Context<'_>, term: Term, logs: &[&[Term]])
 }
 
 /// Explains that the history needs leaders after all terms that the position shows.
-pub fn later_leaders(context: Context<'_>, history: &[Leadership]) -> Finding {
+pub(crate) fn later_leaders(context: Context<'_>, history: &[Leadership]) -> Finding {
     let latest_shown = context.cluster.latest_shown();
     let later = history.iter().filter(|term| term.term > latest_shown);
     let leaders = later.map(|term| format!("{} leads term {}", context.name(term.leader), term.term));
@@ -197,7 +197,7 @@ fn describe_candidate(context: Context<'_>, term: Term, log: &[Term]) -> Finding
 }
 
 /// Explains why each of `logs` is more up to date than the candidate's log.
-pub fn explain_more_up_to_date(logs: &[&[Term]], candidate: &[Term]) -> String {
+pub(crate) fn explain_more_up_to_date(logs: &[&[Term]], candidate: &[Term]) -> String {
     if candidate.is_empty() {
         return "any entry beats an empty log".into();
     }

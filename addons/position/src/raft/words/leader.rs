@@ -8,7 +8,7 @@ use crate::raft::future::Future;
 use crate::raft::history::{Leadership, common_prefix_len};
 
 /// Adds the leader's next actions to `answer`, if there is a current leader and its log is known.
-pub fn describe_leader(context: Context<'_>, now: &Future, answer: &mut Answer) {
+pub(crate) fn describe_leader(context: Context<'_>, now: &Future, answer: &mut Answer) {
     let Some((leader, term)) = context.current_leader().filter(|&(node, _)| context.cluster.logs[node].is_some())
     else {
         return;

@@ -9,12 +9,12 @@ mod rules;
 mod safety;
 mod votes;
 
-pub use assumptions::assumptions;
-pub use election::{later_leaders, lost_election, no_order_of_leaders};
-pub use leader::describe_leader;
-pub use rules::broken_rules;
-pub use safety::{describe_safety, describe_safety_with_unknown_logs, safe_while_down};
-pub use votes::describe_votes;
+pub(crate) use assumptions::assumptions;
+pub(crate) use election::{later_leaders, lost_election, no_order_of_leaders};
+pub(crate) use leader::describe_leader;
+pub(crate) use rules::broken_rules;
+pub(crate) use safety::{describe_safety, describe_safety_with_unknown_logs, safe_while_down};
+pub(crate) use votes::describe_votes;
 
 use super::cluster::Cluster;
 use super::future::Future;
@@ -26,7 +26,7 @@ use std::ops::Range;
 
 /// The user's input together with the solver's view of it.
 #[derive(Clone, Copy)]
-pub struct Context<'a> {
+pub(super) struct Context<'a> {
     pub input: &'a Logs,
     pub cluster: &'a Cluster,
     /// The run that reaches the position, once there is one.

@@ -13,7 +13,7 @@ const MAX_FINDINGS: usize = 6;
 
 /// Returns the first violation of each row. A row is checked alone, and then against each earlier row that is valid on
 /// its own. The leader's row comes first.
-pub fn broken_rules(context: Context<'_>) -> Vec<Finding> {
+pub(crate) fn broken_rules(context: Context<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut valid_rows = Vec::new();
     let mut rows: Vec<usize> = (0..context.cluster.size()).collect();

@@ -20,7 +20,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Adds the safe entries and the possible losses to `answer`. All logs must be known.
-pub fn describe_safety(context: Context<'_>, leaders: &Leaders, answer: &mut Answer) {
+pub(crate) fn describe_safety(context: Context<'_>, leaders: &Leaders, answer: &mut Answer) {
     let safe = leaders.safe();
     // Losing an entry also loses all later ones, so only the first unsafe entry of each log needs an explanation.
     let mut first_unsafe = BTreeSet::new();
@@ -88,7 +88,7 @@ fn group_by_loss<'a>(
 }
 
 /// Describes a log prefix that can be lost only if a crashed node restarts.
-pub fn safe_while_down(context: Context<'_>, kept: &[Term]) -> Finding {
+pub(crate) fn safe_while_down(context: Context<'_>, kept: &[Term]) -> Finding {
     let down: Vec<usize> = (0..context.cluster.size()).filter(|&node| context.input.nodes[node].down).collect();
     let text = format!(
         "As long as {} {} down, the log up to {} cannot be lost: every leader that the running nodes can elect has it.",
@@ -135,7 +135,7 @@ fn describe_suffixes(context: Context<'_>, entries: &[&[Term]]) -> EntriesPhrase
 
 /// Explains what is safe although some logs are unknown, and returns the number of those entries if no other entry can
 /// be safe.
-pub fn describe_safety_with_unknown_logs(context: Context<'_>, answer: &mut Answer) -> Option<usize> {
+pub(crate) fn describe_safety_with_unknown_logs(context: Context<'_>, answer: &mut Answer) -> Option<usize> {
     let cluster = context.cluster;
     let latest = cluster.latest_shown();
     let unknown = cluster.size() - cluster.known().count();

@@ -23,7 +23,7 @@ struct Tally {
 
 /// Adds a remark on each node's chances to `answer`. Returns the electable nodes, or `None` if they depend on an
 /// unknown log.
-pub fn describe_votes(context: Context<'_>, now: &Future, answer: &mut Answer) -> Option<Vec<usize>> {
+pub(crate) fn describe_votes(context: Context<'_>, now: &Future, answer: &mut Answer) -> Option<Vec<usize>> {
     let cluster = context.cluster;
     let tallies: Vec<Tally> = (0..cluster.size()).map(|node| tally(context, node)).collect();
     answer.remarks = tallies.iter().enumerate().map(|(node, tally)| remark(context, now, node, tally)).collect();

@@ -8,7 +8,6 @@ use serde_json::Value;
 
 /// Moves that are allowed together. For example, a student who may partition the network may also heal it.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Group {
     /// A label that completes the sentence "You may …".
     pub words: &'static str,

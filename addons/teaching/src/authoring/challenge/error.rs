@@ -9,7 +9,6 @@ use thiserror::Error;
 
 /// Why a run or a draft does not make a valid challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum ChallengeError {
     /// The draft breaks the rules of the challenge format.
     #[error(transparent)]

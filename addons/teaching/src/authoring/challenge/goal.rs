@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 
 /// An outcome that students must bring about. Durations are in milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Goal {
     /// The named property is violated.
     Violated(Name),
@@ -38,13 +37,13 @@ pub enum Goal {
 
 impl Goal {
     /// Returns the goal as a JSON condition for a challenge with this scenario.
-    pub fn condition(&self, scenario: &Scenario) -> Value {
+    pub(crate) fn condition(&self, scenario: &Scenario) -> Value {
         self.within(scenario.opens_at_us.unwrap_or(0) / 1000, self.deadline_ms(scenario))
     }
 
     /// Returns the goal's deadline, if it needs one: counters grow and leaders change anyway if a student waits long
     /// enough.
-    pub fn deadline_ms(&self, scenario: &Scenario) -> Option<u64> {
+    pub(crate) fn deadline_ms(&self, scenario: &Scenario) -> Option<u64> {
         let comes_by_waiting = matches!(self, Goal::Leaders(_) | Goal::Epoch(_) | Goal::Delivered(_) | Goal::Leads(_));
         let is_timed = scenario.network.scheduler != Scheduler::Manual;
         if comes_by_waiting && is_timed { scenario.stop.at_us.map(|us| us / 1000) } else { None }

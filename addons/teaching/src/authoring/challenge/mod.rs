@@ -225,7 +225,7 @@ pub fn gives_hints(draft: &Draft) -> bool {
     ChallengeNotes::read(&draft.notes).gives_hints
 }
 
-pub fn give_hints(draft: &mut Draft, gives: bool) {
+fn give_hints(draft: &mut Draft, gives: bool) {
     ChallengeNotes::edit(&mut draft.notes, |notes| notes.gives_hints = gives);
 }
 

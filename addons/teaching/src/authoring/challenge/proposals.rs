@@ -27,7 +27,6 @@ const MAX_EXTRA_EPOCHS: u64 = 3;
 
 /// A goal that the solution reaches, and doing nothing does not.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Proposal {
     pub goal: Goal,
     /// For a goal with a count or duration: the maximum reached with the solution, and by doing nothing.

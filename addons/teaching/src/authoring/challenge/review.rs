@@ -63,7 +63,7 @@ impl Review {
         true
     }
 
-    pub fn is_done(&self) -> bool {
+    fn is_done(&self) -> bool {
         self.tried >= MAX_ATTEMPTS || self.events >= MAX_TOTAL_EVENTS || self.is_impossible() || self.is_adversarial()
     }
 

@@ -35,7 +35,6 @@ pub(super) struct SplitRun {
 
 /// A moment at which students can take over.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Takeover {
     /// The number of events before it.
     pub event: u32,

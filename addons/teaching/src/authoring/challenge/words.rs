@@ -6,15 +6,14 @@ use super::goal::Goal;
 use crate::authoring::files::ChallengeFile;
 use crate::learning::help::instruction;
 use consensus_protocols::protocol::Problem;
-use consensus_simulation::scenario::{Scenario, Step, Verb};
-use consensus_views::{english, interventions};
+use consensus_simulation::scenario::{Scenario, Step};
+use consensus_views::english;
 
 // Creating a challenge.
 pub const MARK: &str = "Students take over here";
 pub const MAKE: &str = "Turn this run into a challenge";
 pub const REPLACE: &str = "Use this run for the challenge";
 pub const MARK_NOTE: &str = "Without a mark, they take over just before your first move.";
-pub const START_FROM: &str = "Or start from a shipped challenge";
 pub const COPY: &str = "Edit a copy";
 
 // The editor's form.
@@ -39,7 +38,6 @@ pub const PERSONAL: &str = "Give each student a run of their own";
 pub const OUTCOME: &str = "Is it ready?";
 pub const CONFIRM_TEXTS: &str = "The texts still fit";
 pub const TRY: &str = "Try it as a student";
-pub const HAND_OUT: &str = "Hand it out:";
 pub const FIRST_MOVE: &str = "Make your moves, then:";
 /// The ID under which the lecturer tries a personal challenge.
 pub const TRIAL_ID: &str = "trial";
@@ -47,18 +45,17 @@ pub const CHANGED: &str =
     "You have changed the challenge since you handed it out. Marking uses the version that you handed out last.";
 
 // Validation results.
-pub const FAIR: &str = "Your solution meets the goal. Waiting alone misses it.";
-pub const IMPOSSIBLE: &str =
+pub(crate) const FAIR: &str = "Your solution meets the goal. Waiting alone misses it.";
+pub(crate) const IMPOSSIBLE: &str =
     "Students win this challenge by claiming that it is impossible. The checker judges the claim.";
-pub const TRYING: &str = "Trying random moves …";
+pub(crate) const TRYING: &str = "Trying random moves …";
 pub const NOTHING_WINS: &str = "Doing nothing meets this goal. Make it harder, or choose another goal.";
-pub const NOTHING_ALLOWED: &str = "No move is allowed. Allow at least the moves of your solution.";
+pub(crate) const NOTHING_ALLOWED: &str = "No move is allowed. Allow at least the moves of your solution.";
 pub const NO_MOVE: &str = "There is no move for students to find. First do it yourself: crash a node, for instance, or partition the network.";
 pub const NOTHING_ACHIEVED: &str = "Your actions cause no outcome that would not happen anyway. Try a stronger fault, or let students take over earlier.";
 
 /// A text field of a challenge.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Text {
     /// The key in the JSON file.
     pub field: &'static str,
@@ -91,7 +88,7 @@ pub fn empty(label: &str) -> String {
     format!("The field “{}” is empty.", short_label(label))
 }
 
-pub fn too_long(label: &str, used: usize, max: usize) -> String {
+pub(crate) fn too_long(label: &str, used: usize, max: usize) -> String {
     format!("The field “{}” has {used} characters, and at most {max} fit.", short_label(label))
 }
 
@@ -105,29 +102,29 @@ pub fn unchecked(title: &str, labels: &[&str]) -> String {
     )
 }
 
-pub fn unsolved(reason: &str) -> String {
+pub(crate) fn unsolved(reason: &str) -> String {
     format!("Your own solution would fail. {reason}")
 }
 
-pub fn no_student_can(intervention: &str) -> String {
+pub(crate) fn no_student_can(intervention: &str) -> String {
     format!("Students cannot make your move “{intervention}”. Undo it, or let them take over after it.")
 }
 
-pub fn not_repeated(property: &str) -> String {
+pub(crate) fn not_repeated(property: &str) -> String {
     format!(
         "Your run violates {property}, but the same moves by a student do not: between two moves, a student’s run goes on \
          until the disks are written. Let students take over later."
     )
 }
 
-pub fn no_step(intervention: &str) -> String {
+pub(crate) fn no_step(intervention: &str) -> String {
     format!(
         "A challenge cannot repeat your move “{intervention}”. Undo it; to deliver messages by hand, choose that under \
          Settings before you begin."
     )
 }
 
-pub fn by_chance(won: u64, tried: u64, easy: bool) -> String {
+pub(crate) fn by_chance(won: u64, tried: u64, easy: bool) -> String {
     let advice = if easy {
         " It is easy: students may solve it without thinking. Make the goal harder, or allow fewer moves."
     } else {
@@ -144,7 +141,7 @@ pub fn marked(at_us: Option<u64>) -> String {
 }
 
 /// Describes a point at which students can take over, with the move that follows it.
-pub fn takeover(event: u32, at_us: Option<u64>, next_move: Option<String>) -> String {
+pub(crate) fn takeover(event: u32, at_us: Option<u64>, next_move: Option<String>) -> String {
     let at = at_us.map_or_else(|| format!("after event {event}"), |at| format!("at {}", english::short_seconds(at)));
     match next_move {
         Some(next) => format!("{at}, just before “{next}”"),
@@ -153,25 +150,13 @@ pub fn takeover(event: u32, at_us: Option<u64>, next_move: Option<String>) -> St
     }
 }
 
-/// Describes a move of the solution for the lecturer.
-pub fn step(step: &Step) -> String {
-    let description = match &step.verb {
-        Verb::Partition { groups } => {
-            let groups: Vec<String> = groups.iter().map(|group| english::nodes(*group)).collect();
-            format!("Partition the network: {}", groups.join(" | "))
-        }
-        verb => interventions::verb(verb),
-    };
-    with_time(step, description)
-}
-
 /// Prefixes `description` with the step's time, if it has one.
 fn with_time(step: &Step, description: String) -> String {
     step.at_us.map(|at| format!("{}: {description}", english::short_seconds(at))).unwrap_or(description)
 }
 
 /// Formats a goal's count or duration for an input field. Converts a duration from milliseconds to seconds.
-pub fn typed(goal: &Goal, number: u64) -> String {
+fn typed(goal: &Goal, number: u64) -> String {
     if goal.lasts() { format_seconds(number) } else { number.to_string() }
 }
 
@@ -181,7 +166,7 @@ fn format_seconds(ms: u64) -> String {
 }
 
 /// Compares the count or duration reached by the solution with that reached by doing nothing.
-pub fn reached(goal: &Goal, (solved, idle): (u64, u64)) -> String {
+pub(crate) fn reached(goal: &Goal, (solved, idle): (u64, u64)) -> String {
     let show = |number: u64| {
         if goal.lasts() {
             // From one second up, round down to a tenth of a second.

@@ -58,7 +58,7 @@ pub struct StepFile {
 
 impl StepFile {
     /// Returns whether the step only links to challenges or practice questions. Such a step needs no run.
-    pub fn links_to_exercises(&self) -> bool {
+    pub(crate) fn links_to_exercises(&self) -> bool {
         self.challenges.is_some() || self.practice.is_some()
     }
 }
@@ -85,7 +85,7 @@ pub struct SlideFile {
 /// The fields of a slide that shows definitions or a table instead of a run.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-pub struct PlainFile {
+pub(crate) struct PlainFile {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub definitions: Vec<Value>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -95,7 +95,7 @@ pub struct PlainFile {
 /// A beat (a narrated step of a run) at which a slide pauses.
 #[derive(Clone, Copy, PartialEq, PartialOrd, Serialize, Deserialize)]
 #[serde(default)]
-pub struct StopFile {
+pub(crate) struct StopFile {
     /// The number of events up to the end of the beat.
     pub event: u32,
     /// The beat's number, from 1, among those that end at that event.

@@ -9,7 +9,6 @@ use thiserror::Error;
 
 /// Why a lesson step cannot be created from a run, or cannot be moved.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum LessonStepError {
     /// The lesson is invalid.
     #[error(transparent)]
@@ -39,7 +38,6 @@ pub enum LessonStepError {
 
 /// Why a slide cannot be created or edited.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum SlideError {
     /// A link is invalid, or the run is too large for one.
     #[error(transparent)]
@@ -57,7 +55,6 @@ pub enum SlideError {
 
 /// Why a lesson or a slide deck cannot be shown or saved.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum ContentError {
     /// The title or the summary is invalid.
     #[error(transparent)]
@@ -78,7 +75,6 @@ pub enum ContentError {
 
 /// Why the text in a field is invalid. `label` identifies the field in the editor.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum TextError {
     /// A required field is empty.
     #[error("{}", words::empty(.label))]

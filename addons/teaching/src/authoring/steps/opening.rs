@@ -31,7 +31,7 @@ pub(super) struct Opening {
 impl Opening {
     /// Creates an opening at the cursor of `session`. `shown_us` is the time that the page displays. Fails if a script
     /// cannot repeat the interventions.
-    pub fn of(session: &Session, shown_us: u64) -> Result<Opening, LessonStepError> {
+    pub(super) fn of(session: &Session, shown_us: u64) -> Result<Opening, LessonStepError> {
         for intervention in session.interventions() {
             match intervention.action {
                 Action::TakeOver { .. } | Action::Step(Verb::Suspend | Verb::HandBack) => {
@@ -54,7 +54,7 @@ impl Opening {
     }
 
     /// Opens `scenario` after `events` events, or as soon afterwards as a timestamp can express.
-    pub fn after(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, LessonStepError> {
+    pub(super) fn after(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, LessonStepError> {
         // The first events start the nodes.
         let events = events.max(scenario.nodes.into());
         let direct = Opening::at_instant(scenario, events, shown_us)?;
@@ -90,17 +90,17 @@ impl Opening {
     }
 
     /// Returns the run at the moment at which it opens.
-    pub fn world(&self) -> &World {
+    pub(super) fn world(&self) -> &World {
         self.session.world()
     }
 
     /// Returns the opening time in milliseconds, as a JSON integer if possible.
-    pub fn at_ms(&self) -> Value {
+    pub(super) fn at_ms(&self) -> Value {
         if self.at_us.is_multiple_of(1000) { json!(self.at_us / 1000) } else { json!(self.at_us as f64 / 1000.0) }
     }
 
     /// Returns the JSON of a lesson step that shows this run with `text`.
-    pub fn step(&self, text: &str) -> Value {
+    pub(super) fn step(&self, text: &str) -> Value {
         // The page draws the messages in flight as of the scenario's own opening time, so set that too.
         let scenario = Scenario { opens_at_us: Some(self.at_us / 1000 * 1000), ..self.session.scenario().clone() };
         json!({ "text": text, "scenario": scenario.to_value(), "opens_at_ms": self.at_ms() })

@@ -35,7 +35,6 @@ const FIRST_BEAT: u8 = 1;
 
 /// A beat at which a slide can begin or stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Point {
     /// The number of events up to the end of the beat.
     pub event: u32,
@@ -83,7 +82,6 @@ fn new_stop(stop: StopFile) -> Value {
 
 /// The beats around the beginning of a slide.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outline {
     /// The number of events at which the slide begins.
     pub beginning: u32,

@@ -8,7 +8,7 @@ use consensus_engine::learning::{Deck, PlainSlide};
 use serde_json::Value;
 
 /// The maximum number of words in the text of a lesson step.
-pub const MAX_WORDS: usize = 40;
+pub(crate) const MAX_WORDS: usize = 40;
 
 // The length limits of the file formats.
 const MAX_LESSON_TITLE_CHARS: usize = 60;
@@ -25,7 +25,6 @@ const MAX_SOURCE_CHARS: usize = 300;
 
 /// An editable text field, with its length limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Field {
     pub label: String,
     /// The JSON pointer to the text in the file.

@@ -22,7 +22,7 @@ pub const TAKEN_OVER: &str = "A lesson cannot take over in the middle of a run, 
 pub const DELIVERED_EARLY: &str = "A lesson can deliver a single message only in a run that is delivered by hand; undo that delivery, \
     or choose Take over and Start from empty logs.";
 pub const HELD: &str = "A lesson cannot hold a single message back; undo that, and delay or drop the message instead.";
-pub const NOT_REPEATABLE: &str = "A lesson cannot repeat one of your changes at exactly its place among the events; undo it, or add a slide instead.";
+pub(crate) const NOT_REPEATABLE: &str = "A lesson cannot repeat one of your changes at exactly its place among the events; undo it, or add a slide instead.";
 pub const REALIGNED: &str = "A lesson cannot act between the events of one instant, so your changes now come just after them. \
     The stage shows that run, and the browser’s back button leads to yours.";
 pub const DONE: &str = "Back to the run";
@@ -33,20 +33,20 @@ pub const NEW_DECK: &str = "Move it to new slides";
 pub const DISCARD: &str = "Discard it";
 
 // The lesson editor.
-pub const TITLE: &str = "Title";
-pub const SUMMARY: &str = "Summary";
+pub(crate) const TITLE: &str = "Title";
+pub(crate) const SUMMARY: &str = "Summary";
 pub const MINUTES: &str = "Minutes";
-pub const DEFAULT_SUMMARY: &str = "Predict what happens next, and watch the run answer.";
+pub(crate) const DEFAULT_SUMMARY: &str = "Predict what happens next, and watch the run answer.";
 pub const STEPS: &str = "Steps";
 pub const STEP: &str = "Step";
-pub const TEXT: &str = "Text";
-pub const QUESTION: &str = "Question";
-pub const TASK: &str = "Task";
-pub const HINT: &str = "Hint";
-pub const DEAD_END: &str = "Dead end";
-pub const AFTER: &str = "What the tasks have shown";
+pub(crate) const TEXT: &str = "Text";
+pub(crate) const QUESTION: &str = "Question";
+pub(crate) const TASK: &str = "Task";
+pub(crate) const HINT: &str = "Hint";
+pub(crate) const DEAD_END: &str = "Dead end";
+pub(crate) const AFTER: &str = "What the tasks have shown";
 /// The keys of a step's `reveal` object, which holds the feedback on answers, and their labels.
-pub const REPLIES: [(&str, &str); 4] = [
+pub(crate) const REPLIES: [(&str, &str); 4] = [
     ("right", "Reply to the right answer"),
     ("wrong", "Reply to a wrong answer"),
     ("early", "Reply if too early"),
@@ -60,30 +60,30 @@ pub const CONTINUES: &str = "It continues the run of the step before it.";
 pub const REMEMBER: &str = "What to remember";
 pub const TAKEAWAY: &str = "Thing to remember";
 pub const ADD_TAKEAWAY: &str = "Add a thing to remember";
-pub const TERM: &str = "Term";
-pub const STATEMENT: &str = "Statement";
-pub const SOURCE: &str = "Source";
-pub const NO_STEPS: &str = "The lesson has no step yet. Add one from a run.";
+pub(crate) const TERM: &str = "Term";
+pub(crate) const STATEMENT: &str = "Statement";
+pub(crate) const SOURCE: &str = "Source";
+pub(crate) const NO_STEPS: &str = "The lesson has no step yet. Add one from a run.";
 pub const MORE_STEPS: &str = "Add a step from a run";
 
 // The slide editor.
 pub const SLIDES: &str = "Slides";
 pub const SLIDE: &str = "Slide";
-pub const CAPTION: &str = "Caption";
-pub const SLIDE_TEXT: &str = "Text below the caption (optional)";
+pub(crate) const CAPTION: &str = "Caption";
+pub(crate) const SLIDE_TEXT: &str = "Text below the caption (optional)";
 pub(super) const MEANING: &str = "Meaning";
 pub const BEGINS: &str = "Begins at";
 pub const ENDS: &str = "Ends at";
 pub const ONE_PICTURE: &str = "Its beginning: one picture";
 pub const START: &str = "The start of the run";
-pub const YOUR_MOMENT: &str = "The moment that you chose";
+pub(crate) const YOUR_MOMENT: &str = "The moment that you chose";
 pub const STOPS: &str = "The clicker stops at";
 pub const OWN_WORDS: &str = "Your own words for the stops";
 pub const OWN_WORDS_NOTE: &str =
     "Your words stand below the caption. An empty field keeps the name of the beat and its explanation.";
 pub const GIVE_CAPTION: &str = "Choose its caption and stops";
-pub const IN_ANOTHER_FILE: &str = "This slide is in another file, which the browser cannot read from here.";
-pub const NO_SLIDES: &str = "There is no slide yet. Add one from a run.";
+pub(crate) const IN_ANOTHER_FILE: &str = "This slide is in another file, which the browser cannot read from here.";
+pub(crate) const NO_SLIDES: &str = "There is no slide yet. Add one from a run.";
 pub const MORE_SLIDES: &str = "Add a slide from a run";
 
 // Buttons for the lists of steps and slides.
@@ -117,7 +117,7 @@ pub fn removed(name: &str, index: usize) -> String {
     format!("{} is removed. Undo brings it back.", numbered(name, index))
 }
 
-pub fn inseparable(index: usize) -> String {
+pub(crate) fn inseparable(index: usize) -> String {
     format!(
         "{} continues a run at a moment that it cannot open by itself, so it must stay behind the step before it.",
         numbered(STEP, index)
@@ -143,7 +143,7 @@ pub fn cluster(scenario: &Scenario) -> String {
 }
 
 /// Returns a caption suffix that says where a slide begins.
-pub fn slide_moment(at_us: Option<u64>, event: u32) -> String {
+pub(crate) fn slide_moment(at_us: Option<u64>, event: u32) -> String {
     format!(", from {}", at_us.map_or_else(|| format!("event {event}"), english::short_seconds))
 }
 
@@ -151,15 +151,15 @@ pub fn right_answer(answer: &str) -> String {
     format!("Right answer: {answer}")
 }
 
-pub fn lesson_title(protocol: &str) -> String {
+pub(crate) fn lesson_title(protocol: &str) -> String {
     format!("{protocol}: what happens next?")
 }
 
-pub fn deck_title(protocol: &str) -> String {
+pub(crate) fn deck_title(protocol: &str) -> String {
     format!("{protocol} on the stage")
 }
 
-pub fn choice(index: usize) -> String {
+pub(crate) fn choice(index: usize) -> String {
     numbered("Choice", index)
 }
 
@@ -168,11 +168,11 @@ pub fn right_choice(label: &str) -> String {
     format!("{label} (right)")
 }
 
-pub fn reply_to_choice(index: usize) -> String {
+pub(crate) fn reply_to_choice(index: usize) -> String {
     numbered("Reply to choice", index)
 }
 
-pub fn own_words(stop: usize) -> String {
+pub(crate) fn own_words(stop: usize) -> String {
     numbered("Words for stop", stop)
 }
 
@@ -188,11 +188,11 @@ pub fn empty(label: &str) -> String {
     format!("“{label}” is empty.")
 }
 
-pub fn too_long(label: &str, used: usize, max: usize, unit: &str) -> String {
+pub(crate) fn too_long(label: &str, used: usize, max: usize, unit: &str) -> String {
     format!("“{label}” has {used} {unit}; shorten it to {max}.")
 }
 
-pub fn guessable(label: &str) -> String {
+pub(crate) fn guessable(label: &str) -> String {
     format!("“{label}” is a yes or a no, which students can guess; say what happens instead.")
 }
 

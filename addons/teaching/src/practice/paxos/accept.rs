@@ -14,7 +14,7 @@ use consensus_protocols::protocols::paxos::Paxos;
 use consensus_protocols::protocols::paxos::message::PaxosMessage;
 use consensus_protocols::protocols::paxos::stable::Proposal;
 
-pub const ACCEPT: Kind = Kind {
+pub(crate) const ACCEPT: Kind = Kind {
     id: "paxos-accept",
     topic: topics::PAXOS.title,
     title: "Accept the value?",

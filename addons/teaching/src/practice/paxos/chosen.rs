@@ -15,7 +15,7 @@ use consensus_protocols::protocols::paxos::stable::Proposal;
 use consensus_protocols::protocols::paxos::{MAX_TALLIES, Paxos};
 use consensus_simulation::english;
 
-pub const CHOSEN: Kind = Kind {
+pub(crate) const CHOSEN: Kind = Kind {
     id: "paxos-chosen",
     topic: topics::PAXOS.title,
     title: "Is a value chosen?",

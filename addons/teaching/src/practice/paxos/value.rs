@@ -14,7 +14,7 @@ use consensus_protocols::protocols::paxos::Paxos;
 use consensus_protocols::protocols::paxos::message::PaxosMessage;
 use consensus_protocols::protocols::paxos::stable::Proposal;
 
-pub const VALUE: Kind = Kind {
+pub(crate) const VALUE: Kind = Kind {
     id: "paxos-value",
     topic: topics::PAXOS.title,
     title: "Which value must you propose?",

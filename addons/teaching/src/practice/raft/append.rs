@@ -13,7 +13,7 @@ use consensus_protocols::protocol::{LogEntry, Protocol};
 use consensus_protocols::protocols::raft::{Raft, RaftMessage};
 use std::cmp::Ordering::{Equal, Greater, Less};
 
-pub const APPEND: Kind = Kind {
+pub(crate) const APPEND: Kind = Kind {
     id: "raft-append",
     topic: topics::COMMITTING.title,
     title: "Append the entries?",

@@ -15,7 +15,7 @@ use consensus_protocols::protocol::{Inspect, LogEntry, NodeId, Protocol};
 use consensus_protocols::protocols::raft::{Raft, RaftMessage};
 use consensus_simulation::sorting::CompactSort;
 
-pub const COMMIT: Kind = Kind {
+pub(crate) const COMMIT: Kind = Kind {
     id: "raft-commit",
     topic: topics::COMMITTING.title,
     title: "Which entries are committed?",

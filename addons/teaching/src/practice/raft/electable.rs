@@ -14,7 +14,7 @@ use consensus_protocols::protocol::{LogEntry, NodeId, Protocol};
 use consensus_protocols::protocols::raft::{Raft, RaftMessage};
 use consensus_simulation::english;
 
-pub const ELECTABLE: Kind = Kind {
+pub(crate) const ELECTABLE: Kind = Kind {
     id: "raft-electable",
     topic: topics::ELECTIONS.title,
     title: "Who can still be elected?",

@@ -11,7 +11,7 @@ use crate::topics;
 use consensus_protocols::protocol::Protocol;
 use consensus_protocols::protocols::raft::{Raft, RaftMessage};
 
-pub const VOTE: Kind = Kind {
+pub(crate) const VOTE: Kind = Kind {
     id: "raft-vote",
     topic: topics::ELECTIONS.title,
     title: "Grant the vote?",

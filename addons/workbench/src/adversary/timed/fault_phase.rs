@@ -39,7 +39,7 @@ struct Wait {
 
 /// A timed run during fault injection.
 #[derive(Clone)]
-pub struct FaultPhase {
+pub(crate) struct FaultPhase {
     pub run: Run,
     pub(super) profile: Profile,
     pub(super) random: Random,
@@ -65,7 +65,7 @@ pub struct FaultPhase {
 
 impl FaultPhase {
     /// Starts a run from scratch. With `is_small`, it has only a few moves and commands.
-    pub fn new(budget: &FaultBudget, is_small: bool, mut random: Random) -> Result<FaultPhase, SettingsError> {
+    pub(crate) fn new(budget: &FaultBudget, is_small: bool, mut random: Random) -> Result<FaultPhase, SettingsError> {
         let mut scenario = budget.draw_scenario(&mut random);
         // Most runs use a reliable network, so that all faults are explicit steps of the script.
         if scenario.network.gst_us > 0 && Chance::in_16(12).occurs(&mut random) {
@@ -94,7 +94,7 @@ impl FaultPhase {
     }
 
     /// Returns a copy of this run that continues for a few more moves with new random parameters.
-    pub fn branch(&self, budget: &FaultBudget, mut random: Random) -> FaultPhase {
+    pub(crate) fn branch(&self, budget: &FaultBudget, mut random: Random) -> FaultPhase {
         let is_small = true;
         let mut profile = Profile::draw(budget, self.run.size(), is_small, &mut random);
         profile.moves = self.moves + random.within(0, 4);
@@ -103,7 +103,7 @@ impl FaultPhase {
     }
 
     /// Executes one event, or makes one decision. Returns `false` if the phase is over.
-    pub fn step(&mut self, budget: &FaultBudget) -> bool {
+    pub(crate) fn step(&mut self, budget: &FaultBudget) -> bool {
         let end_us = budget.until_ms * MS - 1;
         // `Run::perform` schedules an action up to 2 µs ahead.
         let has_time = self.run.now() + 2 < end_us && !self.run.is_too_long();

@@ -11,7 +11,7 @@ const DELAY_BOUNDS_MS: [u64; 4] = [100, 500, 2_000, 4_000];
 
 /// Decides once for each sent message whether to inject a fault.
 #[derive(Clone, Default)]
-pub struct MessageFaults {
+pub(crate) struct MessageFaults {
     /// The messages that have not been considered yet, oldest first.
     pending: VecDeque<Message>,
     /// Whether a message has just been duplicated, and its copy must be delayed.
@@ -20,7 +20,7 @@ pub struct MessageFaults {
 
 impl MessageFaults {
     /// Goes through the new messages until one gets a fault, and returns that fault. Delays end by about `latest_us`.
-    pub fn next_fault(
+    pub(crate) fn next_fault(
         &mut self,
         run: &mut Run,
         profile: &Profile,

@@ -16,5 +16,6 @@ mod moves;
 mod profile;
 mod recovery_phase;
 
-pub use fault_phase::FaultPhase;
-pub use recovery_phase::{DEADLINE_FACTOR, RecoveryPhase};
+pub(super) use fault_phase::FaultPhase;
+pub(crate) use recovery_phase::DEADLINE_FACTOR;
+pub(super) use recovery_phase::RecoveryPhase;

@@ -9,14 +9,14 @@ use consensus_protocols::protocol::NodeId;
 use consensus_simulation::simulation::Random;
 
 /// A run with more commands than this has no long outage and ends as early as it can. It would be too slow otherwise.
-pub const FEW_COMMANDS: u64 = 8;
+pub(crate) const FEW_COMMANDS: u64 = 8;
 
 /// The minimum duration of a long outage.
-pub const LONG_OUTAGE_MS: u64 = 4_000;
+pub(crate) const LONG_OUTAGE_MS: u64 = 4_000;
 
 /// An action of the adversary: a fault, a repair or a burst of requests.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Move {
+pub(super) enum Move {
     /// Clients send commands.
     Request,
     /// One earlier fault is repaired.
@@ -36,7 +36,7 @@ pub enum Move {
 
 impl Move {
     /// Returns the moves that the exercise allows, with their relative frequencies.
-    pub fn weights(budget: &FaultBudget) -> impl Iterator<Item = (Move, usize)> {
+    fn weights(budget: &FaultBudget) -> impl Iterator<Item = (Move, usize)> {
         let restarts = budget.allows(Fault::Crash) && budget.restarts();
         let all = [
             (Move::Request, 8, budget.requests > 0),
@@ -53,14 +53,14 @@ impl Move {
     }
 
     /// Returns whether the move counts towards the exercise's limit on faults.
-    pub fn is_fault(self) -> bool {
+    pub(crate) fn is_fault(self) -> bool {
         !matches!(self, Move::Request | Move::Recover)
     }
 }
 
 /// The parameters of one run. A run that branches from another draws new ones.
 #[derive(Clone)]
-pub struct Profile {
+pub(crate) struct Profile {
     /// The number of moves to make.
     pub moves: u64,
     /// The moves to draw from, each repeated according to its weight.
@@ -86,7 +86,7 @@ pub struct Profile {
 
 impl Profile {
     /// Draws a profile for a cluster of size `nodes`. With `is_small`, it has only a few moves and commands.
-    pub fn draw(budget: &FaultBudget, nodes: u8, is_small: bool, random: &mut Random) -> Profile {
+    pub(crate) fn draw(budget: &FaultBudget, nodes: u8, is_small: bool, random: &mut Random) -> Profile {
         // Commands make a run slow, so only 1 run in 16 gets many, and 4 in 16 get a medium number.
         let commands = match random.below(16) {
             _ if is_small => random.within(1, 3),

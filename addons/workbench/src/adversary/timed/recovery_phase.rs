@@ -21,10 +21,10 @@ use consensus_simulation::simulation::Random;
 const POLL_INTERVAL_MS: u64 = 200;
 /// A run gets this multiple of the exercise's deadline, because a correct program can be unlucky with its random
 /// timeouts in one of hundreds of runs.
-pub const DEADLINE_FACTOR: u64 = 2;
+pub(crate) const DEADLINE_FACTOR: u64 = 2;
 
 /// A timed run after fault injection has ended.
-pub struct RecoveryPhase {
+pub(crate) struct RecoveryPhase {
     pub run: Run,
     /// The number of final script steps that shrinking must keep: the repairs, and the exercise's steps after them.
     kept_steps: usize,
@@ -43,7 +43,7 @@ pub struct RecoveryPhase {
 
 impl RecoveryPhase {
     /// Schedules the repair of the injected faults, and sets the deadline. Some crashed nodes may stay down.
-    pub fn after(mut faults: FaultPhase, budget: &FaultBudget) -> RecoveryPhase {
+    pub(crate) fn after(mut faults: FaultPhase, budget: &FaultBudget) -> RecoveryPhase {
         let (stay_down, victim) = choose_permanent_crashes(&mut faults.run, budget, &mut faults.random);
         let mut repairs = repair_steps(&faults, stay_down, budget);
         let FaultPhase { mut run, mut random, profile, .. } = faults;
@@ -91,7 +91,7 @@ impl RecoveryPhase {
 
     /// Executes one event, or polls the run if no event is due before the next poll. Returns `false` if
     /// the run is over.
-    pub fn step(&mut self, budget: &FaultBudget) -> bool {
+    pub(crate) fn step(&mut self, budget: &FaultBudget) -> bool {
         let until_us = self.next_poll_us.min(self.end_us);
         let stepped = self.run.advance(until_us);
         let world = &self.run.world;
@@ -118,7 +118,7 @@ impl RecoveryPhase {
     }
 
     /// Returns whether the finished run may have failed, and must be replayed and checked.
-    pub fn is_suspect(&self, budget: &FaultBudget) -> bool {
+    pub(crate) fn is_suspect(&self, budget: &FaultBudget) -> bool {
         if self.is_settled {
             return false;
         }
@@ -131,7 +131,7 @@ impl RecoveryPhase {
     }
 
     /// Returns a scenario that replays the whole run, and checks `goal` and `stays` in `expect` steps.
-    pub fn to_suspect(&self, budget: &FaultBudget) -> Suspect {
+    pub(crate) fn to_suspect(&self, budget: &FaultBudget) -> Suspect {
         let ending = Ending { kept_steps: self.kept_steps, has_general_goals: !budget.has_specific_goal };
         let mut suspect = Suspect { ending, ..self.run.to_suspect(budget) };
         let stays = budget.stays.clone().map(|condition| Condition::Over {

@@ -29,7 +29,7 @@ const MAX_ATTEMPTS: u64 = 3;
 
 /// An untimed run, and the state of its current episode.
 #[derive(Clone)]
-pub struct UntimedRun {
+pub(crate) struct UntimedRun {
     pub run: Run,
     profile: Profile,
     random: Random,
@@ -54,7 +54,7 @@ pub struct UntimedRun {
 
 impl UntimedRun {
     /// Starts a run from scratch, with the manual scheduler and without the scenario's own clients.
-    pub fn new(budget: &FaultBudget, mut random: Random) -> Result<UntimedRun, SettingsError> {
+    pub(crate) fn new(budget: &FaultBudget, mut random: Random) -> Result<UntimedRun, SettingsError> {
         let mut scenario = budget.draw_scenario(&mut random);
         scenario.network = Network::asynchronous(0, Scheduler::Manual);
         scenario.disk = Disk { min_us: WRITE_US, max_us: WRITE_US };
@@ -78,7 +78,7 @@ impl UntimedRun {
     }
 
     /// Returns a copy of this run that continues for a few more episodes with new random parameters.
-    pub fn branch(&self, budget: &FaultBudget, mut random: Random) -> UntimedRun {
+    pub(crate) fn branch(&self, budget: &FaultBudget, mut random: Random) -> UntimedRun {
         let profile = Profile::draw(budget, &mut random);
         let episodes_left = random.one_of(&[1, 1, 1, 2, 2, 3]);
         UntimedRun {
@@ -91,7 +91,7 @@ impl UntimedRun {
     }
 
     /// Executes one event, or makes one decision. Returns `false` if the run is over.
-    pub fn step(&mut self, budget: &FaultBudget) -> bool {
+    pub(crate) fn step(&mut self, budget: &FaultBudget) -> bool {
         let continues = self.run.step_if_due() || (!self.run.is_too_long() && self.act(budget));
         if let Some(handler) = self.run.last_handler {
             self.react(handler, budget);

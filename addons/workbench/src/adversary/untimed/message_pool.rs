@@ -17,7 +17,7 @@ use std::collections::VecDeque;
 
 /// The messages in flight.
 #[derive(Clone, Default)]
-pub struct MessagePool {
+pub(crate) struct MessagePool {
     /// The messages that have been neither delivered nor withheld yet.
     pending: VecDeque<Message>,
     withheld: Vec<Message>,
@@ -31,7 +31,13 @@ pub struct MessagePool {
 impl MessagePool {
     /// Queues the delivery of withheld replies to `actor`, one per kind and sender. This exposes a program that counts
     /// stale or duplicate replies towards a quorum.
-    pub fn deliver_stale_replies(&mut self, run: &mut Run, actor: NodeId, profile: &Profile, random: &mut Random) {
+    pub(crate) fn deliver_stale_replies(
+        &mut self,
+        run: &mut Run,
+        actor: NodeId,
+        profile: &Profile,
+        random: &mut Random,
+    ) {
         self.track_new_messages(run);
         let takes_newest = Chance::in_16(10).occurs(random);
         for kind in profile.replies.iter() {
@@ -59,7 +65,7 @@ impl MessagePool {
 
     /// Queues the delivery of the next message within `group`, and withholds the messages that it skips. Returns
     /// `false` if there is none to deliver.
-    pub fn deliver_next(
+    pub(crate) fn deliver_next(
         &mut self,
         run: &mut Run,
         Participants { actor, group }: Participants,
@@ -90,7 +96,7 @@ impl MessagePool {
 
     /// Makes the latest withheld messages between the actor and its group deliverable again, so that the actor
     /// continues where it was interrupted.
-    pub fn resume(&mut self, run: &mut Run, Participants { actor, group }: Participants) {
+    pub(crate) fn resume(&mut self, run: &mut Run, Participants { actor, group }: Participants) {
         self.track_new_messages(run);
         let is_wanted = |message: &&Message| {
             let is_within = group.contains(message.from) && group.contains(message.to);
@@ -103,13 +109,13 @@ impl MessagePool {
     }
 
     /// Withholds every message in flight.
-    pub fn withhold_all(&mut self, run: &mut Run) {
+    pub(crate) fn withhold_all(&mut self, run: &mut Run) {
         self.track_new_messages(run);
         self.withheld.extend(self.pending.drain(..));
     }
 
     /// Queues the delivery of a few withheld messages to `receivers`, all of one kind drawn from `wanted`.
-    pub fn release(&mut self, run: &mut Run, receivers: NodeSet, wanted: KindSet, random: &mut Random) {
+    pub(super) fn release(&mut self, run: &mut Run, receivers: NodeSet, wanted: KindSet, random: &mut Random) {
         self.track_new_messages(run);
         let waiting =
             self.withheld.iter().filter(|message| receivers.contains(message.to) && wanted.contains(message.kind));

@@ -17,4 +17,4 @@ mod message_pool;
 mod participants;
 mod profile;
 
-pub use episodes::UntimedRun;
+pub(super) use episodes::UntimedRun;

@@ -12,7 +12,7 @@ use consensus_simulation::simulation::Random;
 
 /// The actor and the group of one episode.
 #[derive(Clone, Copy)]
-pub struct Participants {
+pub(crate) struct Participants {
     pub actor: NodeId,
     /// The nodes that can exchange messages, including the actor.
     pub group: NodeSet,
@@ -21,7 +21,12 @@ pub struct Participants {
 impl Participants {
     /// Draws the participants of the next episode, given those of the `earlier` ones and whether the
     /// last one was interrupted.
-    pub fn draw(run: &Run, earlier: &[Participants], was_interrupted: bool, random: &mut Random) -> Participants {
+    pub(crate) fn draw(
+        run: &Run,
+        earlier: &[Participants],
+        was_interrupted: bool,
+        random: &mut Random,
+    ) -> Participants {
         let Some(&last) = earlier.last() else { return Participants::first(run, random) };
 
         let same_actor_chance = if was_interrupted { Chance::HALF } else { Chance::in_16(3) };
@@ -105,7 +110,7 @@ impl Participants {
 }
 
 /// Returns the size of a quorum, which is taken to be at least a majority.
-pub fn quorum_size(run: &Run) -> usize {
+pub(crate) fn quorum_size(run: &Run) -> usize {
     run.world.quorum().max(majority(run.size().into()))
 }
 

@@ -10,7 +10,7 @@ use consensus_simulation::simulation::Random;
 
 /// The parameters of one run. A run that branches from another draws new ones.
 #[derive(Clone)]
-pub struct Profile {
+pub(crate) struct Profile {
     /// The maximum number of commands that a node gets at once.
     pub burst: u64,
     /// The probability that an episode ends when its actor completes a protocol phase, such as an election.
@@ -42,7 +42,7 @@ pub struct Profile {
 
 impl Profile {
     /// Draws a profile. A value is repeated in a list to make it more likely, so most runs disable most faults.
-    pub fn draw(budget: &FaultBudget, random: &mut Random) -> Profile {
+    pub(crate) fn draw(budget: &FaultBudget, random: &mut Random) -> Profile {
         let restarts = budget.allows(Fault::Crash) && budget.restarts();
         let duplicates = budget.allows(Fault::Duplicate) || budget.scenario.network.duplication_ppm > 0;
         let affected_kinds = KindSet::draw(random, budget.description.kinds.len());

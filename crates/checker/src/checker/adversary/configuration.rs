@@ -28,7 +28,7 @@ pub(super) struct Configuration {
 impl Configuration {
     /// Returns the present configuration of `world`. Effects that wait for a disk write count as done. Paused nodes
     /// take no steps, so their timers and the messages already sent to them are omitted.
-    pub fn from_world(cache: &mut TransitionCache, world: &World) -> Option<Configuration> {
+    pub(crate) fn from_world(cache: &mut TransitionCache, world: &World) -> Option<Configuration> {
         let (mut messages, timers_by_node) = pending(world);
         messages.retain(|sent| sent.id.is_none() || !world.paused(sent.to));
         let slots: Vec<u32> = messages.iter().map(|sent| sent.slot).collect();
@@ -52,7 +52,7 @@ impl Configuration {
     }
 
     /// Converts an event to a scheduler's pick. Returns `None` for a message that the world has not sent yet.
-    pub fn pick_for(&self, node: NodeId, event: NodeEvent) -> Option<Pick> {
+    pub(crate) fn pick_for(&self, node: NodeId, event: NodeEvent) -> Option<Pick> {
         match event {
             NodeEvent::Fire(timer) => Some(Pick::Fire(node, timer)),
             NodeEvent::Deliver(envelope) => {
@@ -64,7 +64,7 @@ impl Configuration {
     }
 
     /// Returns a hash that ignores the order of the messages.
-    pub fn fingerprint(&self, cache: &TransitionCache) -> u64 {
+    pub(crate) fn fingerprint(&self, cache: &TransitionCache) -> u64 {
         // The cache holds a fingerprint for each permutation of the nodes. The first permutation is the identity.
         let members = self.members.iter().map(|member| cache.member_prints(*member)[0]);
         let envelopes = self.in_flight.iter().map(|message| cache.envelope_fingerprint(message.envelope, 0));

@@ -16,7 +16,7 @@ pub(super) enum Preference {
 }
 
 impl Preference {
-    pub fn choose<T>(self, mut alternatives: impl DoubleEndedIterator<Item = T>) -> Option<T> {
+    pub(crate) fn choose<T>(self, mut alternatives: impl DoubleEndedIterator<Item = T>) -> Option<T> {
         match self {
             Preference::First => alternatives.next(),
             Preference::Last => alternatives.next_back(),

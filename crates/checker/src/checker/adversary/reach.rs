@@ -46,11 +46,6 @@ impl ReachByMajorities {
         self.reachable_decisions(&config)
     }
 
-    /// Returns whether a decision for which `wanted` holds can be reached now.
-    pub fn reaches(&mut self, wanted: impl Fn(Command) -> bool) -> bool {
-        self.try_to_reach(wanted) == Some(true)
-    }
-
     /// Works like [`reaches`](Self::reaches), but returns `None` instead of `false` if the result is inconclusive,
     /// because a majority was skipped or hit its step limit.
     pub fn try_to_reach(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {

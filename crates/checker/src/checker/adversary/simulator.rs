@@ -51,12 +51,12 @@ struct MajorityRun {
 }
 
 impl<'a> Simulator<'a> {
-    pub fn new(cache: &'a mut TransitionCache, last_decided_index: u64) -> Self {
+    pub(super) fn new(cache: &'a mut TransitionCache, last_decided_index: u64) -> Self {
         Simulator { cache, steps_simulated: 0, last_decided_index, majority_runs: IndexMap::new() }
     }
 
     /// Simulates one step from `config`. If it has several possible results, `preference` selects one.
-    pub fn step(
+    pub(super) fn step(
         &mut self,
         config: &Configuration,
         node: NodeId,
@@ -109,7 +109,7 @@ impl<'a> Simulator<'a> {
     }
 
     /// Returns the decision of a majority if no other node takes a step.
-    pub fn run_majority(&mut self, config: &Configuration, majority: Majority) -> Result<Decision, Undecided> {
+    pub(crate) fn run_majority(&mut self, config: &Configuration, majority: Majority) -> Result<Decision, Undecided> {
         let mut config = config.clone();
         config.in_flight.retain(|message| self.is_within(*message, majority.group));
         let members = majority.group.iter().map(|node| config.members[node.index()]);
@@ -153,7 +153,7 @@ impl<'a> Simulator<'a> {
     /// Returns the next steps of an isolated majority: the delivery of one message between its nodes, other than
     /// `withheld`. If there is no such message, increments `timeout_rounds` and returns timeouts instead, alternating
     /// between those of the leader and those of all its nodes.
-    pub fn next_majority_steps(
+    pub(crate) fn next_majority_steps(
         &self,
         config: &Configuration,
         majority: Majority,
@@ -173,12 +173,12 @@ impl<'a> Simulator<'a> {
     }
 
     /// Returns the step that delivers `message`.
-    pub fn delivery(&self, message: InFlightMessage) -> (NodeId, NodeEvent) {
+    pub(super) fn delivery(&self, message: InFlightMessage) -> (NodeId, NodeEvent) {
         (self.cache.envelope(message.envelope).to, NodeEvent::Deliver(message.envelope))
     }
 
     /// Returns one step for each armed timer of `nodes`.
-    pub fn timeouts(&self, config: &Configuration, nodes: NodeSet) -> Vec<(NodeId, NodeEvent)> {
+    pub(crate) fn timeouts(&self, config: &Configuration, nodes: NodeSet) -> Vec<(NodeId, NodeEvent)> {
         let mut steps = Vec::new();
         for node in nodes.iter() {
             let timers = &self.cache.member(config.members[node.index()]).timers;

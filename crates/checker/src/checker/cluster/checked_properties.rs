@@ -29,12 +29,12 @@ pub struct CheckedProperties {
 
 impl CheckedProperties {
     /// Returns whether the property `name` is checked.
-    pub fn includes(&self, name: Name) -> bool {
+    pub(crate) fn includes(&self, name: Name) -> bool {
         self.judged.contains(&name)
     }
 
     /// Returns whether any of `names` is checked.
-    pub fn includes_any(&self, names: &[Name]) -> bool {
+    pub(crate) fn includes_any(&self, names: &[Name]) -> bool {
         names.iter().any(|name| self.includes(*name))
     }
 
@@ -44,12 +44,12 @@ impl CheckedProperties {
     }
 
     /// Returns the marks of `names` if `violated`, else 0.
-    pub fn marks_if(&self, violated: bool, names: &[Name]) -> u64 {
+    pub(crate) fn marks_if(&self, violated: bool, names: &[Name]) -> u64 {
         if violated { names.iter().fold(0, |marks, name| marks | self.mark(*name)) } else { 0 }
     }
 
     /// Returns the commands that clients have requested or may still request.
-    pub fn requests(&self) -> impl Iterator<Item = &Command> {
+    pub(crate) fn requests(&self) -> impl Iterator<Item = &Command> {
         self.commands.iter().chain(&self.done)
     }
 }

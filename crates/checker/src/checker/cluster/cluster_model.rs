@@ -176,7 +176,7 @@ impl ClusterModel {
     }
 
     /// Returns whether `step` delivers a message that only informs learners.
-    pub fn serves_learning_only(&self, step: ClusterStep) -> bool {
+    pub(crate) fn serves_learning_only(&self, step: ClusterStep) -> bool {
         let cache = self.cache();
         let NodeEvent::Deliver(envelope) = step.event else { return false };
         cache.handlers.serves_learning_only(cache.envelope(envelope).message)
@@ -188,7 +188,7 @@ impl ClusterModel {
     }
 
     /// Returns the marks of the state itself, without those of the step that led to it.
-    pub fn marks(&self, state: &State) -> u64 {
+    pub(crate) fn marks(&self, state: &State) -> u64 {
         let cached = self.cached_marks(&self.cache(), state);
         let mut marks = self.start_marks | cached.unwrap_or_else(|| self.compute_marks(state));
         if self.failure_mark != 0 && self.has_failed(state) {

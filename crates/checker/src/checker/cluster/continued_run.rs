@@ -19,7 +19,7 @@ const MAX_EVENTS_PER_STEP: u32 = 1_000;
 
 /// Builds the run that continues `world` with the steps of `trace`. `proposals` maps a command index to the value
 /// that the client requests, and `restarts_at_once` says whether a crash includes the restart.
-pub fn build(
+pub(super) fn build(
     world: &World,
     trace: &[TraceStep],
     restarts_at_once: bool,

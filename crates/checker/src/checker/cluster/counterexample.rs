@@ -31,7 +31,7 @@ pub struct Counterexample {
 impl ClusterModel {
     /// Takes `steps` from `start` until a property in the bit mask `wanted` is violated. Returns the number of steps
     /// taken, or `None` if there is no such violation or a step is not enabled.
-    pub fn walk(&self, start: &State, steps: &[ClusterStep], wanted: u64) -> Option<usize> {
+    fn walk(&self, start: &State, steps: &[ClusterStep], wanted: u64) -> Option<usize> {
         let mut state = start.clone();
         for (index, step) in steps.iter().enumerate() {
             let (after, marks) = self.apply(&state, *step)?;
@@ -62,7 +62,7 @@ impl ClusterModel {
 
     /// Builds a counterexample from `steps`, which lead from the initial state to a violation of the property with
     /// index `property`.
-    pub fn counterexample(
+    pub(crate) fn counterexample(
         &self,
         origin: Origin<'_>,
         question: &Question,

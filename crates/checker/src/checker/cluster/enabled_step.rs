@@ -14,7 +14,7 @@ use super::used_budget::UsedBudget;
 use smallvec::SmallVec;
 
 /// A step that is enabled in the state `before`.
-pub struct EnabledStep<'a> {
+pub(crate) struct EnabledStep<'a> {
     cache: &'a TransitionCache,
     before: &'a State,
     /// The node that takes the step.
@@ -35,7 +35,7 @@ pub struct EnabledStep<'a> {
 impl<'a> EnabledStep<'a> {
     /// Returns the step in which `transition` follows `event` at `node`, unless it lies beyond the bounds.
     #[inline]
-    pub fn new(
+    pub(crate) fn new(
         cache: &'a TransitionCache,
         before: &'a State,
         node: usize,
@@ -69,7 +69,7 @@ impl<'a> EnabledStep<'a> {
 
     /// Returns whether the step changes nothing but a count of timeouts or crashes.
     #[inline]
-    pub fn is_idle(&self) -> bool {
+    pub(crate) fn is_idle(&self) -> bool {
         if !self.transition.idle || self.consumed.is_some() || self.history != self.before.history {
             return false;
         }
@@ -137,7 +137,7 @@ impl<'a> EnabledStep<'a> {
 
     /// Returns the fingerprint of the state after the step: the minimum over all node permutations. `prints` holds the
     /// [`State::summed_prints`] before the step, and `sums` is scratch space of the same length.
-    pub fn print(&self, prints: &[u64], sums: &mut [u64]) -> u64 {
+    pub(crate) fn print(&self, prints: &[u64], sums: &mut [u64]) -> u64 {
         let EnabledStep { cache, before, transition, history, used, .. } = *self;
         let (old, new) = (cache.member_prints(self.member), cache.member_prints(transition.member));
         // Slicing to equal lengths lets the compiler remove bounds checks from the loops below.
@@ -169,7 +169,7 @@ impl<'a> EnabledStep<'a> {
 
     /// Returns the state after the step, whose fingerprint is `print`.
     #[inline]
-    pub fn build(&self, print: u64) -> State {
+    pub(crate) fn build(&self, print: u64) -> State {
         let mut members = SmallVec::from_slice(&self.before.members);
         members[self.node] = self.transition.member;
         State { print, members, history: self.history, used: self.used, in_flight: self.in_flight() }

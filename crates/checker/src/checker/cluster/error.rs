@@ -6,7 +6,6 @@ use thiserror::Error;
 
 /// Why a scenario or a run cannot be model checked.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum ModelError {
     /// The protocol rejects the scenario's settings.
     #[error(transparent)]
@@ -30,7 +29,6 @@ pub enum ModelError {
 
 /// Why the simulator cannot reproduce a counterexample.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum ReplayError {
     /// The protocol rejects the scenario's settings.
     #[error(transparent)]

@@ -49,7 +49,7 @@ impl NodeEvent {
 
 /// One possible result of an event at a node.
 #[derive(Clone, Debug)]
-pub struct Transition {
+pub(crate) struct Transition {
     /// The id of the node's state, disk and timers after the event.
     pub member: u32,
     /// The ids of the messages that the node sends.

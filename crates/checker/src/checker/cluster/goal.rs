@@ -35,7 +35,6 @@ const QUANTITIES: &[(&str, Quantity)] = &[
 
 /// A goal is malformed, or names an unknown quantity or node.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 #[error("expected {} of any node or of one, as leads@0=1,epoch@0=2, found {text:?}", quantity_names().join(", "))]
 pub struct GoalError {
     /// The text that could not be parsed.
@@ -61,7 +60,7 @@ impl Goal {
     }
 
     /// Returns whether a condition refers to `node` explicitly.
-    pub fn names(&self, node: NodeId) -> bool {
+    pub(crate) fn names(&self, node: NodeId) -> bool {
         self.conditions.iter().any(|condition| condition.node == Some(node))
     }
 }
@@ -81,7 +80,7 @@ impl Condition {
     }
 
     /// Returns whether a node that is up meets the condition.
-    pub fn is_met(&self, node: NodeId, summary: &NodeSummary) -> bool {
+    pub(crate) fn is_met(&self, node: NodeId, summary: &NodeSummary) -> bool {
         let (_, quantity) = QUANTITIES[self.quantity];
         self.node.is_none_or(|wanted| wanted == node) && quantity(summary) == self.number
     }

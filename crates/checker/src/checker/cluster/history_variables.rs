@@ -36,7 +36,7 @@ pub(super) struct Acceptance {
 }
 
 impl Acceptance {
-    pub fn proposal(&self) -> Proposal {
+    pub(super) fn proposal(&self) -> Proposal {
         Proposal { position: self.position, ballot: self.ballot, command: self.command }
     }
 }
@@ -92,7 +92,7 @@ impl HistoryVariables {
 
     /// Returns the bit mask of the two coverage conditions, which show that a search is not vacuous: something was
     /// delivered or decided, and two epochs have had leaders. Their bits follow those of the checked properties.
-    pub fn seen(&self, checked: &CheckedProperties) -> u64 {
+    pub(crate) fn seen(&self, checked: &CheckedProperties) -> u64 {
         let coverage = u64::from(self.has_delivery()) | (u64::from(self.has_second_leader()) << 1);
         coverage << checked.judged.len()
     }
@@ -113,12 +113,12 @@ impl HistoryVariables {
     }
 
     /// Returns whether `command` was delivered or decided.
-    pub fn has_delivered(&self, command: Command) -> bool {
+    pub(crate) fn has_delivered(&self, command: Command) -> bool {
         self.order.contains(&command)
     }
 
     /// Returns the first command delivered or decided at the zero-based `index`. Single-value consensus uses only 0.
-    pub fn decision(&self, index: usize) -> Option<Command> {
+    pub(crate) fn decision(&self, index: usize) -> Option<Command> {
         self.order.get(index).copied()
     }
 
@@ -155,7 +155,7 @@ impl HistoryVariables {
     }
 
     /// Sets the log that was committed before the search, each entry with the epoch in which it was committed.
-    pub fn set_committed(&mut self, checked: &CheckedProperties, committed: Vec<(Entry, u64)>) {
+    pub(crate) fn set_committed(&mut self, checked: &CheckedProperties, committed: Vec<(Entry, u64)>) {
         (self.committed, self.committed_in) = committed.into_iter().unzip();
         if !checked.includes_any(leader_completeness::NAMES) {
             self.committed_in.fill(0);
@@ -163,7 +163,7 @@ impl HistoryVariables {
     }
 
     /// Sets the transactions from before the search, and drops the parts that no checked property reads.
-    pub fn set_primaries(&mut self, checked: &CheckedProperties, primaries: PrimaryVariables) {
+    pub(crate) fn set_primaries(&mut self, checked: &CheckedProperties, primaries: PrimaryVariables) {
         self.primaries = primaries;
         if !checked.includes_any(PRIMARY_ORDER) {
             self.primaries.delivered.clear();

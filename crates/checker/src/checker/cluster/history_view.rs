@@ -15,14 +15,14 @@ use consensus_simulation::properties::history::{
 
 /// History variables with the properties for which they were recorded.
 #[derive(Clone, Copy)]
-pub struct HistoryView<'h> {
+pub(crate) struct HistoryView<'h> {
     pub history: &'h HistoryVariables,
     pub checked: &'h CheckedProperties,
 }
 
 impl HistoryView<'_> {
     /// Returns the message with which `command` was broadcast.
-    pub fn message(self, command: Command) -> Option<BroadcastMessage> {
+    pub(super) fn message(self, command: Command) -> Option<BroadcastMessage> {
         let id = self.history.broadcasts.iter().position(|broadcast| broadcast.command == command)?;
         let broadcast = &self.history.broadcasts[id];
         let number = broadcast.causal_past[broadcast.sender.index()].into();

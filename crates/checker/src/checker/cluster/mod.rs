@@ -27,10 +27,10 @@
 
 pub mod bounds;
 pub mod checked_properties;
-pub mod cluster_model;
+pub(crate) mod cluster_model;
 mod continued_run;
-pub mod counterexample;
-pub mod enabled_step;
+pub(crate) mod counterexample;
+pub(crate) mod enabled_step;
 mod error;
 mod event;
 pub mod goal;
@@ -38,18 +38,18 @@ pub mod history_events;
 pub mod history_variables;
 mod history_view;
 pub mod manual_run;
-pub mod node_step;
-pub mod pending;
+pub(crate) mod node_step;
+pub(crate) mod pending;
 mod possible_events;
 mod scenario_export;
-pub mod stages;
+pub(crate) mod stages;
 pub mod start;
 pub mod state;
 mod symmetry;
 mod synchronous_run;
-pub mod trace_step;
-pub mod transition_cache;
-pub mod used_budget;
+pub(crate) mod trace_step;
+pub(crate) mod transition_cache;
+pub(crate) mod used_budget;
 
 pub use bounds::{Channels, ClusterBounds, EnabledReductions};
 pub(crate) use cluster_model::SECOND_LEADER_COVERAGE;

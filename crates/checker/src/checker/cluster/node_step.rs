@@ -24,7 +24,7 @@ const MAX_CHOICES: u32 = 8;
 
 /// Everything that a search tracks about one node: its state, disk and timers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Member {
+pub(crate) struct Member {
     /// The id of the node.
     pub node: NodeId,
     /// The id of its volatile state; `None` while it is down.
@@ -46,7 +46,7 @@ impl Member {
 
 /// A timer that has been set and has not fired yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct ArmedTimer {
+pub(crate) struct ArmedTimer {
     /// The timer's kind, as an index into the protocol's timers.
     pub timer: u8,
     /// The minimum and maximum duration; zeros if timers may fire in any order.
@@ -62,7 +62,7 @@ impl ArmedTimer {
 
 /// One possible result of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StepResult {
+pub(crate) struct StepResult {
     /// The node after the step.
     pub member: Member,
     /// The messages that it sent and has not handled itself, as `(receiver, message id)`.
@@ -87,7 +87,7 @@ impl StepResult {
 
 /// What happens in a step, and how it is executed.
 #[derive(Clone, Copy, Debug)]
-pub struct StepRequest {
+pub(crate) struct StepRequest {
     /// The input of the first handler.
     pub input: Input,
     /// Whether the disk was lost.
@@ -108,7 +108,7 @@ pub struct StepRequest {
 
 /// Selects the kinds of facts that a step records as history events.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct RecordedFacts {
+pub(crate) struct RecordedFacts {
     /// Requests of clients.
     pub requests: bool,
     /// Commits, with the log.
@@ -178,16 +178,6 @@ impl ChoiceEnumerator {
         }
         false
     }
-}
-
-/// Returns every result of `request` at `member`. If `with_crashes` is set, the results that a crash interrupts follow.
-pub fn all(
-    handlers: &mut dyn ErasedProtocol,
-    member: &Member,
-    request: StepRequest,
-    with_crashes: bool,
-) -> Vec<StepResult> {
-    outcomes(handlers, member, request, with_crashes).results
 }
 
 /// The results of a step.

@@ -5,7 +5,7 @@ use consensus_protocols::protocol::{Effect, NodeId};
 use consensus_simulation::simulation::{InFlight, World};
 
 /// A message in flight.
-pub struct PendingMessage {
+pub(crate) struct PendingMessage {
     pub from: NodeId,
     pub to: NodeId,
     /// The slot in which the simulator stores the message's content.
@@ -15,7 +15,7 @@ pub struct PendingMessage {
 }
 
 /// Returns the messages in flight, in the order in which they were sent, and the armed timers by node.
-pub fn pending(world: &World) -> (Vec<PendingMessage>, Vec<Vec<u8>>) {
+pub(crate) fn pending(world: &World) -> (Vec<PendingMessage>, Vec<Vec<u8>>) {
     let to_pending = |(slot, flight): (u32, &InFlight)| PendingMessage {
         from: flight.from,
         to: flight.to,

@@ -15,7 +15,7 @@ const MAX_STEPS: usize = 400;
 
 /// Builds a scenario that takes the steps of `world`, then those of `trace`, and ends in a violation of `property`.
 /// Returns `None` if the run has a client workload, is synchronous or too long, or if its replay turns out differently.
-pub fn build(
+pub(super) fn build(
     world: &World,
     origin: Origin<'_>,
     trace: &[TraceStep],

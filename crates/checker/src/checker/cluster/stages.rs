@@ -29,7 +29,7 @@ fn is_met(goal: &Goal, cache: &TransitionCache, state: &State) -> bool {
 
 /// A state that meets a goal, and the steps to it.
 #[derive(Clone, Debug)]
-pub struct GoalState {
+pub(crate) struct GoalState {
     /// The state in which the goal holds.
     pub state: State,
     /// The steps from an initial state.
@@ -38,7 +38,7 @@ pub struct GoalState {
 
 /// The combined results of the stages so far.
 #[derive(Clone, Debug, Default)]
-pub struct StageResults {
+pub(crate) struct StageResults {
     /// The states in which the next stage begins; empty if a goal was not reached.
     pub reached: Vec<GoalState>,
     /// The number of distinct states.
@@ -143,7 +143,7 @@ fn hit_bound(bounds: Bounds, depth: u64, states: u64, bytes: u64) -> Option<Stop
 impl ClusterModel {
     /// Reaches one goal after the other, within `bounds`. Stops early if a handler fails, or if one of the model's
     /// first `safety_count` properties is violated.
-    pub fn stages(&self, goals: &[Goal], safety_count: usize, bounds: Bounds) -> StageResults {
+    pub(crate) fn stages(&self, goals: &[Goal], safety_count: usize, bounds: Bounds) -> StageResults {
         let start = |state: &State| GoalState { state: state.clone(), steps: Vec::new() };
         let mut results =
             StageResults { reached: self.starts().iter().map(start).collect(), ..StageResults::default() };
@@ -190,7 +190,7 @@ impl ClusterModel {
 }
 
 /// A cluster model whose initial states are those that meet the last goal.
-pub struct AfterGoals<'a> {
+pub(crate) struct AfterGoals<'a> {
     /// The model that supplies the steps and properties.
     pub model: &'a ClusterModel,
     /// The states that meet the last goal.

@@ -103,7 +103,7 @@ impl ClusterModel {
 
     /// Creates the model of everything that may happen from the present state of a run on. Pending writes count as
     /// done, partitions as healed and paused nodes as slow. The rest of the script says what clients may ask for.
-    pub fn of_world(world: &World, question: &Question) -> Result<ClusterModel, ModelError> {
+    fn of_world(world: &World, question: &Question) -> Result<ClusterModel, ModelError> {
         let scenario = world.scenario();
         let mut cache = prepare(scenario, question, Some(world))?;
         // In a simulated run, clients retry on their own timeouts, so the search adds no retries.
@@ -318,7 +318,7 @@ pub fn judges(info: &ProtocolInfo, name: Name) -> bool {
 }
 
 /// The maximum number of commands that clients may request in a search. Each takes one bit of every state.
-pub const MAX_COMMANDS: u8 = 16;
+const MAX_COMMANDS: u8 = 16;
 
 /// Applies `event` at `node` to the initial state, taking the first of its possible results. Returns the step's marks.
 fn apply_initial_step(cache: &mut TransitionCache, start: &mut State, node: usize, event: NodeEvent) -> u64 {

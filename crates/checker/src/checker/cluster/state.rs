@@ -47,7 +47,7 @@ impl State {
 
     /// Adds the fingerprints of the parts to `sums`, one per permutation of the nodes. In a sum, a step can replace
     /// just the parts that it changes. Messages in queues are left out, because their order matters.
-    pub fn summed_prints(&self, cache: &TransitionCache, sums: &mut [u64]) {
+    pub(crate) fn summed_prints(&self, cache: &TransitionCache, sums: &mut [u64]) {
         for &member in &self.members {
             add(sums, cache.member_prints(member));
         }
@@ -63,7 +63,7 @@ impl State {
 
 /// Adds the fingerprints of a part to those of a state.
 #[inline]
-pub fn add(sums: &mut [u64], prints: &[u64]) {
+pub(crate) fn add(sums: &mut [u64], prints: &[u64]) {
     for (sum, print) in sums.iter_mut().zip(prints) {
         *sum = sum.wrapping_add(*print);
     }
@@ -71,14 +71,14 @@ pub fn add(sums: &mut [u64], prints: &[u64]) {
 
 /// Subtracts the fingerprints of a part from those of a state.
 #[inline]
-pub fn subtract(sums: &mut [u64], prints: &[u64]) {
+pub(crate) fn subtract(sums: &mut [u64], prints: &[u64]) {
     for (sum, print) in sums.iter_mut().zip(prints) {
         *sum = sum.wrapping_sub(*print);
     }
 }
 
 /// Adds the fingerprints of messages in queues to those of a state.
-pub fn add_queues(cache: &TransitionCache, sums: &mut [u64], in_flight: &[u32]) {
+pub(crate) fn add_queues(cache: &TransitionCache, sums: &mut [u64], in_flight: &[u32]) {
     for (permutation, sum) in sums.iter_mut().enumerate() {
         *sum = sum.wrapping_add(queues_fingerprint(cache, in_flight, permutation));
     }

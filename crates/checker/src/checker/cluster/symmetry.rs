@@ -8,11 +8,11 @@ use super::checked_properties::CheckedProperties;
 use consensus_protocols::protocol::*;
 
 /// Limits the number of permutations, because every step computes a fingerprint for each.
-pub const MAX_PERMUTATIONS: usize = 24;
+pub(crate) const MAX_PERMUTATIONS: usize = 24;
 
 /// A permutation of interchangeable nodes, with the matching permutation of the commands that they receive.
 #[derive(Clone, Debug)]
-pub struct ClusterPermutation {
+pub(crate) struct ClusterPermutation {
     /// The new id of each node.
     pub nodes: NodePermutation,
     /// The new index of each command.
@@ -23,7 +23,7 @@ pub struct ClusterPermutation {
 
 impl ClusterPermutation {
     /// Permutes a bit set of command indices.
-    pub fn commands(&self, requested: u32) -> u32 {
+    pub(super) fn commands(&self, requested: u32) -> u32 {
         let mut permuted = 0;
         for (old_index, new_index) in self.commands.iter().enumerate() {
             let bit = (requested >> old_index) & 1;
@@ -84,7 +84,7 @@ impl SymmetryClasses<'_> {
 ///
 /// Membership changes, and bounds or goals that name a node, break symmetry. `from_start` says that the search begins
 /// at the start of a run, so that every node has done only what the bounds allow.
-pub fn permutations(
+pub(crate) fn permutations(
     symmetry: Option<Interchangeable>,
     checked: &CheckedProperties,
     bounds: &ClusterBounds,

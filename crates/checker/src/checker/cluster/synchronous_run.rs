@@ -24,7 +24,7 @@ struct Crash {
 }
 
 /// Builds the run of `trace`, in which every message takes the maximum delay Δ and every crash happens in its round.
-pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleRun, ReplayError> {
+pub(super) fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleRun, ReplayError> {
     // The disk is replaced below.
     let slow_disk = false;
     let mut run = Scenario {

@@ -39,7 +39,12 @@ pub enum TraceAction {
 
 impl ClusterModel {
     /// Converts `step`, taken from `state`, to a [`TraceStep`].
-    pub fn describe(&self, state: &State, step: ClusterStep, format_value: &dyn Fn(Value) -> String) -> TraceStep {
+    pub(crate) fn describe(
+        &self,
+        state: &State,
+        step: ClusterStep,
+        format_value: &dyn Fn(Value) -> String,
+    ) -> TraceStep {
         let cache = self.cache();
         let what = match step.event {
             NodeEvent::Deliver(envelope) => {

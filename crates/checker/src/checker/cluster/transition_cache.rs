@@ -12,7 +12,7 @@ mod transitions;
 
 use super::bounds::{Channels, ClusterBounds, EnabledReductions};
 use super::checked_properties::CheckedProperties;
-pub use super::event::{Envelope, NodeEvent, Transition};
+pub(crate) use super::event::{Envelope, NodeEvent, Transition};
 use super::history_events::HistoryEvent;
 use super::history_variables::HistoryVariables;
 use super::node_step::{Member, RecordedFacts};
@@ -143,7 +143,7 @@ impl TransitionCache {
 
     /// Returns the member with this id.
     #[inline]
-    pub fn member(&self, id: u32) -> &Member {
+    pub(crate) fn member(&self, id: u32) -> &Member {
         self.members.get(id)
     }
 
@@ -162,7 +162,7 @@ impl TransitionCache {
 
     /// Returns whether a message can never change anything again at its receiver, which is `member`.
     #[inline]
-    pub fn is_obsolete(&self, member: u32, envelope: u32) -> bool {
+    pub(crate) fn is_obsolete(&self, member: u32, envelope: u32) -> bool {
         let Envelope { from, to, message } = *self.envelope(envelope);
         match self.member(member).state {
             // A node that loses its disk may react to old messages again.
@@ -181,7 +181,7 @@ impl TransitionCache {
 
     /// Returns whether messages that cannot change anything any more are dropped.
     #[inline]
-    pub fn drops_obsolete(&self) -> bool {
+    pub(crate) fn drops_obsolete(&self) -> bool {
         self.lockstep || (self.reductions.normal && self.channels != Channels::Bag)
     }
 
@@ -194,7 +194,7 @@ impl TransitionCache {
 
     /// Returns whether the message `later` supersedes `earlier`, which is still in flight.
     #[inline]
-    pub fn supersedes(&self, later: u32, earlier: u32) -> bool {
+    pub(crate) fn supersedes(&self, later: u32, earlier: u32) -> bool {
         let (later, earlier) = (self.envelope(later), self.envelope(earlier));
         self.reductions.latest
             && (later.from, later.to) == (earlier.from, earlier.to)
@@ -218,7 +218,7 @@ impl TransitionCache {
     }
 
     /// Interns a history and returns its id.
-    pub fn put_history(&mut self, history: HistoryVariables) -> u32 {
+    pub(crate) fn put_history(&mut self, history: HistoryVariables) -> u32 {
         let id = self.histories.put(history);
         let is_new = self.history_prints.len() == id as usize * self.permutations.len();
         if is_new {
@@ -231,7 +231,7 @@ impl TransitionCache {
     }
 
     /// Interns a member and returns its id.
-    pub fn put_member(&mut self, member: Member) -> u32 {
+    pub(crate) fn put_member(&mut self, member: Member) -> u32 {
         let id = self.members.put(member);
         let is_new = self.member_prints.len() == id as usize * self.permutations.len();
         if is_new {
@@ -246,7 +246,7 @@ impl TransitionCache {
     }
 
     /// Interns an envelope and returns its id.
-    pub fn put_envelope(&mut self, envelope: Envelope) -> u32 {
+    pub(crate) fn put_envelope(&mut self, envelope: Envelope) -> u32 {
         let id = self.envelopes.put(envelope);
         let is_new = self.envelope_prints.len() == id as usize * self.permutations.len();
         if is_new {
@@ -260,13 +260,13 @@ impl TransitionCache {
 
     /// Returns the id of the list of transitions for `event` at `member`, if it is cached. Id 0 is the empty list.
     #[inline]
-    pub fn transitions_of(&self, member: u32, event: NodeEvent) -> Option<u32> {
+    pub(crate) fn transitions_of(&self, member: u32, event: NodeEvent) -> Option<u32> {
         self.transition_index.get(pair_key(member, event.code()))
     }
 
     /// Returns the list of transitions with this id.
     #[inline]
-    pub fn transitions(&self, id: u32) -> &[Transition] {
+    pub(crate) fn transitions(&self, id: u32) -> &[Transition] {
         &self.transitions[id as usize]
     }
 
@@ -292,17 +292,17 @@ impl TransitionCache {
     }
 
     /// Returns whether a crash and the restart after it are one step.
-    pub fn restarts_at_once(&self) -> bool {
+    pub(crate) fn restarts_at_once(&self) -> bool {
         self.reductions.fused_restarts && self.restarts()
     }
 
     /// Returns whether the search explores crashes as explicit steps.
-    pub fn can_crash(&self) -> bool {
+    pub(crate) fn can_crash(&self) -> bool {
         self.restarts() || !self.reductions.silent_crashes || self.lockstep
     }
 
     /// Returns the list of history events with this id.
-    pub fn history_events(&self, id: u32) -> &[HistoryEvent] {
+    pub(crate) fn history_events(&self, id: u32) -> &[HistoryEvent] {
         let (_node, events) = self.history_events.get(id);
         events
     }
@@ -310,7 +310,7 @@ impl TransitionCache {
     /// Returns the cached result of [`record`](Self::record): the id of the new history, and the bit mask of the
     /// properties that the events violate.
     #[inline]
-    pub fn recorded(&self, history: u32, history_events: u32) -> Option<(u32, u64)> {
+    pub(crate) fn recorded(&self, history: u32, history_events: u32) -> Option<(u32, u64)> {
         if history_events == 0 {
             return Some((history, 0));
         }
@@ -319,7 +319,7 @@ impl TransitionCache {
     }
 
     /// Returns whether to record `event`. Ballot events are recorded only if a checked property needs them.
-    pub fn records(&self, event: &HistoryEvent) -> bool {
+    pub(crate) fn records(&self, event: &HistoryEvent) -> bool {
         match event {
             HistoryEvent::Proposes { .. } => self.facts.proposals,
             HistoryEvent::Accepts { .. } => self.facts.acceptances,

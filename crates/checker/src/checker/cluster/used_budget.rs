@@ -19,17 +19,17 @@ impl UsedBudget {
     }
 
     /// Returns how often clients have retried.
-    pub fn retries(self) -> u8 {
+    pub(crate) fn retries(self) -> u8 {
         ((self.0 >> RETRIES_SHIFT) & MAX_RETRIES) as u8
     }
 
     /// Returns the number of lost disks.
-    pub fn lost_disks(self) -> u8 {
+    pub(crate) fn lost_disks(self) -> u8 {
         (self.0 >> LOST_DISKS_SHIFT) as u8
     }
 
     /// Returns whether a client has requested the command with this index.
-    pub fn has_asked(self, command: u8) -> bool {
+    pub(crate) fn has_asked(self, command: u8) -> bool {
         (self.0 >> (COMMANDS_SHIFT + u32::from(command))) & 1 == 1
     }
 
@@ -39,12 +39,12 @@ impl UsedBudget {
     }
 
     /// Counts a lost disk.
-    pub fn lose_disk(&mut self) {
+    pub(crate) fn lose_disk(&mut self) {
         self.0 += 1 << LOST_DISKS_SHIFT;
     }
 
     /// Records that a client asks for a command. If it has asked before, this is a retry.
-    pub fn ask(&mut self, command: u8) {
+    pub(crate) fn ask(&mut self, command: u8) {
         if self.has_asked(command) {
             self.0 += 1 << RETRIES_SHIFT;
         } else {
@@ -54,7 +54,7 @@ impl UsedBudget {
 
     /// Returns a copy in which `permute` has been applied to the bit set of requested commands.
     #[inline]
-    pub fn permuted(self, permute: impl Fn(u32) -> u32) -> UsedBudget {
+    pub(crate) fn permuted(self, permute: impl Fn(u32) -> u32) -> UsedBudget {
         let requested = (self.0 & COMMANDS_MASK) >> COMMANDS_SHIFT;
         let counters = self.0 & !COMMANDS_MASK;
         UsedBudget(counters | (permute(requested) << COMMANDS_SHIFT))

@@ -26,7 +26,7 @@ struct Replica {
 
 /// Tracks which entries the leaders of one run were allowed to commit.
 #[derive(Clone, Debug, Default)]
-pub struct RaftCommits {
+pub(crate) struct RaftCommits {
     replicas: Vec<Replica>,
     /// For each log index, the entries that leaders may have committed. There can be several, because a crash can
     /// cancel a write that was counted as stored. `None` is an entry that had already been compacted into a snapshot.
@@ -36,7 +36,7 @@ pub struct RaftCommits {
 impl RaftCommits {
     /// Records `step`. If it commits more than any leader was allowed to, returns that commit as an [`Act`] for the
     /// rules to check. Recording the same step twice has no further effect.
-    pub fn observe<N: States>(&mut self, step: &Step<'_, N::State>, states: &N) -> Option<Act> {
+    pub(super) fn observe<N: States>(&mut self, step: &Step<'_, N::State>, states: &N) -> Option<Act> {
         let node = step.node;
         let after = &states.state(node);
         let last = states.summary(after).last;

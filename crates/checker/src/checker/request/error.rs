@@ -6,7 +6,6 @@ use thiserror::Error;
 
 /// Why a request cannot be parsed.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum RequestError {
     /// The text is not valid JSON.
     #[error(transparent)]
@@ -30,7 +29,6 @@ impl RequestError {
 
 /// What is wrong with one field of a request.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum RequestFieldError {
     /// Requests have no such field.
     #[error("there is no such field; expected none")]
@@ -48,7 +46,6 @@ pub enum RequestFieldError {
 
 /// Why a name such as `Election@2` does not identify a timer.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum TimerError {
     /// The protocol has only the timers in `known`.
     #[error("the timers are {}", .known.join(", "))]

@@ -18,7 +18,6 @@ use consensus_simulation::simulation::World;
 
 /// A violation that a walk has found.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Finding {
     /// The shortened walk. Its last step is the one that violates the property or breaks the local rule.
     pub counterexample: Counterexample,

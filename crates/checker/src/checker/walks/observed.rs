@@ -23,7 +23,6 @@ pub trait LocalRule {
 
 /// The event that triggered a node's step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Event {
     /// The node has started for the first time.
     Start,
@@ -42,7 +41,6 @@ pub enum Event {
 
 /// A node's state and disk, as IDs interned by [`Observed::handlers`]. The IDs are valid only within one walk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Node {
     /// The ID of the in-memory state; `None` before the node first starts.
     pub state: Option<u32>,
@@ -111,11 +109,6 @@ impl Observed<'_> {
         self.handlers.log_entry(node.state?, position)
     }
 
-    /// Returns the log of a node, with `None` for gaps and for entries that were compacted into a snapshot.
-    pub fn log(&self, node: Node) -> Vec<Option<LogEntry>> {
-        (1..=self.summary(node).last).map(|position| self.entry(node, position)).collect()
-    }
-
     /// Returns the variables of a node as text.
     pub fn variables(&self, node: Node) -> Vec<(&'static str, String)> {
         node.state.map_or_else(Vec::new, |state| self.handlers.state_fields(state, &|value| self.values.show(value)))
@@ -139,10 +132,5 @@ impl Observed<'_> {
     /// Formats a command for use in a message to the user.
     pub fn show(&self, command: Command) -> String {
         if command.is_noop() { "a no-op".to_owned() } else { self.values.show(command.value) }
-    }
-
-    /// Returns the protocol's handlers, which resolve the IDs of states, disks and messages.
-    pub fn handlers(&self) -> &dyn ErasedProtocol {
-        self.handlers
     }
 }

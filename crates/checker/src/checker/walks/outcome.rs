@@ -11,7 +11,6 @@ use serde::Serialize;
 
 /// The counters and status of a series of walks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Progress {
     /// The number of walks that have ended, a failing one included.
     pub walks: u64,
@@ -29,7 +28,6 @@ pub struct Progress {
 
 /// The result of a series of walks.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The scenario that supplied the protocol, its variant and its settings.
     pub scenario: Scenario,

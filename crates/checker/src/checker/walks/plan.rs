@@ -20,7 +20,6 @@ use thiserror::Error;
 
 /// The options for a series of random walks.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Plan {
     /// The number of walks.
     pub walks: u64,
@@ -151,7 +150,7 @@ pub(super) struct WalkConfig {
 }
 
 impl WalkConfig {
-    pub fn new(scenario: &Scenario, plan: Plan) -> Result<WalkConfig, PlanError> {
+    pub(super) fn new(scenario: &Scenario, plan: Plan) -> Result<WalkConfig, PlanError> {
         if start::runs_in_rounds(scenario) {
             return Err(PlanError::SynchronousModel);
         }
@@ -176,12 +175,12 @@ impl WalkConfig {
     }
 
     /// Creates the handlers for a cluster size from [`WalkConfig::sizes`].
-    pub fn handlers(&self, nodes: u8) -> Box<dyn ErasedProtocol> {
+    pub(crate) fn handlers(&self, nodes: u8) -> Box<dyn ErasedProtocol> {
         handlers(&self.scenario, nodes).expect("a size that the protocol has accepted")
     }
 
     /// Returns whether nodes restart.
-    pub fn restarts(&self) -> bool {
+    pub(super) fn restarts(&self) -> bool {
         self.plan.restarts || self.scenario.protocol.restarts
     }
 }

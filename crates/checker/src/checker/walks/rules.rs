@@ -9,7 +9,6 @@ use consensus_simulation::properties::local_rules::Rule;
 
 /// An entry that a node knows to be committed stays in its log for as long as the node is up.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct CommittedEntriesStay;
 
 impl LocalRule for CommittedEntriesStay {

@@ -60,7 +60,7 @@ pub(super) struct Scheduler {
 }
 
 impl Scheduler {
-    pub fn new(config: &WalkConfig, nodes: u8, mut random: Random) -> Scheduler {
+    pub(super) fn new(config: &WalkConfig, nodes: u8, mut random: Random) -> Scheduler {
         let protocol = config.scenario.protocol;
         let nodes = usize::from(nodes);
         let weights = Weights::draw(&mut random);
@@ -94,7 +94,7 @@ impl Scheduler {
     }
 
     /// Picks the next step and gives it the number `label`. Returns `None` if nothing but restarts is possible.
-    pub fn next(&mut self, walker: &Walker, label: u32) -> Option<Step> {
+    pub(super) fn next(&mut self, walker: &Walker, label: u32) -> Option<Step> {
         self.track_new_messages(walker);
         let (node, action) = self.pick_action(walker)?;
 

@@ -59,12 +59,12 @@ fn without_node(mut step: Step, removed: NodeId) -> Option<Step> {
 }
 
 impl Shrinking {
-    pub fn new(path: Path, property: &'static str) -> Shrinking {
+    pub(super) fn new(path: Path, property: &'static str) -> Shrinking {
         Shrinking { original_length: path.steps.len(), shrinker: Shrinker::new(passes(&path)), path, property }
     }
 
     /// Tries one edit. Returns its approximate cost in replayed steps, or `None` if no edit is left.
-    pub fn attempt(&mut self, config: &WalkConfig) -> Option<u64> {
+    pub(crate) fn attempt(&mut self, config: &WalkConfig) -> Option<u64> {
         let path = &self.path;
         let count = |edit| if let Removal::Node = edit { path.nodes.into() } else { path.steps.len() };
         let (edit, indices) = self.shrinker.next(count, || passes(path))?;

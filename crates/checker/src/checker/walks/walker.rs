@@ -90,7 +90,7 @@ pub(super) struct Walker {
 
 impl Walker {
     /// Starts a cluster with the size and seed of `path`, without taking any of its steps.
-    pub fn start(config: &WalkConfig, path: &Path) -> Walker {
+    pub(super) fn start(config: &WalkConfig, path: &Path) -> Walker {
         let protocol = config.scenario.protocol;
         let nodes = usize::from(path.nodes);
         let mut handlers = config.handlers(path.nodes);
@@ -129,34 +129,34 @@ impl Walker {
         walker
     }
 
-    pub fn members(&self) -> &[Member] {
+    pub(super) fn members(&self) -> &[Member] {
         &self.members
     }
 
-    pub fn sent(&self) -> &[SentMessage] {
+    pub(super) fn sent(&self) -> &[SentMessage] {
         &self.sent
     }
 
-    pub fn summary(&self, node: NodeId) -> NodeSummary {
+    pub(super) fn summary(&self, node: NodeId) -> NodeSummary {
         self.members[node.index()].state.map_or_else(NodeSummary::default, |state| self.handlers.summary(state))
     }
 
     /// Returns the values that clients have proposed.
-    pub fn proposals(&self) -> Vec<String> {
+    pub(super) fn proposals(&self) -> Vec<String> {
         self.checked.commands.iter().map(|command| self.values.show(command.value)).collect()
     }
 
     /// Returns the violations of the last step: either a handler failure, or properties followed by local rules.
-    pub fn violations(&self) -> &[RuleViolation] {
+    pub(crate) fn violations(&self) -> &[RuleViolation] {
         &self.violations
     }
 
-    pub fn history(&self) -> &HistoryVariables {
+    pub(super) fn history(&self) -> &HistoryVariables {
         &self.history
     }
 
     /// Returns the index in [`Walker::sent`] of the message to `node` with this name.
-    pub fn find(&self, node: NodeId, name: MessageName) -> Option<usize> {
+    pub(super) fn find(&self, node: NodeId, name: MessageName) -> Option<usize> {
         let first = self.sent.partition_point(|sent| sent.name.label < name.label);
         let mut sent_in_step = self.sent[first..].iter().take_while(|sent| sent.name.label == name.label);
         Some(first + sent_in_step.position(|sent| sent.name == name && sent.envelope.to == node)?)
@@ -164,7 +164,7 @@ impl Walker {
 
     /// Finds a replacement for a message that is no longer sent after shrinking. On a FIFO link, this is the next
     /// message. Otherwise it is the link's newest undelivered message of the same kind.
-    pub fn substitute(&self, node: NodeId, name: MessageName) -> Option<MessageName> {
+    pub(crate) fn substitute(&self, node: NodeId, name: MessageName) -> Option<MessageName> {
         if self.protocol.fifo_channels {
             return self.undelivered(name.from, node).next().map(|(_, sent)| sent.name);
         }
@@ -180,7 +180,7 @@ impl Walker {
 
     /// Executes a step and returns it, with `cut` cleared if it had no such crash point. Returns `None` if the step is
     /// not possible.
-    pub fn take(&mut self, config: &WalkConfig, step: Step) -> Option<Step> {
+    pub(super) fn take(&mut self, config: &WalkConfig, step: Step) -> Option<Step> {
         let node = step.node;
         let event = match step.action {
             Action::Deliver(name) => {
@@ -225,7 +225,7 @@ impl Walker {
     }
 
     /// Describes `step`, which was the last one taken.
-    pub fn describe(&self, step: Step) -> TraceStep {
+    pub(crate) fn describe(&self, step: Step) -> TraceStep {
         let what = match step.action {
             Action::Deliver(name) => {
                 let index = self.find(step.node, name).expect("a message that has arrived");

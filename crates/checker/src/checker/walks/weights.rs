@@ -44,7 +44,7 @@ pub(super) struct Weights {
 
 impl Weights {
     /// Draws each weight from a short list. A value that is listed twice is twice as likely.
-    pub fn draw(random: &mut Random) -> Weights {
+    pub(crate) fn draw(random: &mut Random) -> Weights {
         let slow_kind = random.below(1 << 16) as u32;
         Weights {
             timeout: random.one_of(&[0, 10, 30, 100]),

@@ -12,7 +12,7 @@ use consensus_simulation::scenario::Scenario;
 use std::ops::RangeInclusive;
 
 /// The advice that is printed when an exhaustive search is inconclusive.
-pub const HINT: &str =
+pub(super) const HINT: &str =
     "random walks reach longer runs, and send their own commands: use --walks 4000 instead of the bounds";
 
 /// The clap IDs of the options and option groups that conflict with `--walks`.
@@ -41,7 +41,7 @@ const STEPS_PER_UPDATE: u64 = 20_000;
 #[derive(clap::Args)]
 #[group(id = "Walks")]
 #[command(next_help_heading = "Random walks instead of an exhaustive search")]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// Try N random runs (walks). They can find a violation, but cannot prove that there is none
     #[arg(long, value_name = "N", value_parser = number(1, u64::MAX), conflicts_with_all = EXHAUSTIVE_SEARCH_OPTIONS)]
     pub walks: Option<u64>,
@@ -70,7 +70,7 @@ fn parse_cluster_sizes(text: &str) -> Result<RangeInclusive<u8>> {
 }
 
 /// Takes up to `count` walks, and prints the outcome.
-pub fn run(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> Result<Exit> {
+pub(super) fn run(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> Result<Exit> {
     super::validate_properties(&arguments.property, scenario)?;
     let mut walks = Walks::new(scenario, build_plan(arguments, scenario, count)?)?;
     let progress = StatusLine::bar(count, "walks");

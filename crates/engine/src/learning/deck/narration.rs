@@ -7,7 +7,6 @@ use consensus_simulation::scenario::json::{self, Path};
 
 /// The text of a slide, and the points at which its playback pauses.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Narration {
     /// The headline at the beginning of the slide.
     pub caption: String,
@@ -19,7 +18,6 @@ pub struct Narration {
 
 /// A point at which playback pauses until the presenter continues.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stop {
     /// The number of events executed before the pause.
     pub event: u32,

@@ -19,8 +19,8 @@ use consensus_views::text::{BODY, SMALL};
 /// The distance between a commit line and its label.
 const LABEL_GAP: i32 = 7;
 const LINE_HEIGHT: i32 = 20;
-pub const COMMIT_LINE: Stroke = Stroke::solid(Ink::Text, 2.5);
-pub const WALL: Stroke = Stroke { ink: Ink::Alarm, width: 3.0, dashes: &[10.0, 5.0] };
+pub(crate) const COMMIT_LINE: Stroke = Stroke::solid(Ink::Text, 2.5);
+pub(crate) const WALL: Stroke = Stroke { ink: Ink::Alarm, width: 3.0, dashes: &[10.0, 5.0] };
 
 fn commit_lines<'a>(board: &'a Board, table: &Table) -> &'a [CommitLine] {
     if table.has_commit_lines { &board.commit_lines } else { &[] }
@@ -37,13 +37,13 @@ fn note_edges(note: &Note, crop: i32) -> (i32, i32) {
 }
 
 /// Returns the rightmost edge of the notes that are level with the top of a commit line.
-pub fn right_edge_of_notes(board: &Board, crop: i32) -> i32 {
+pub(crate) fn right_edge_of_notes(board: &Board, crop: i32) -> i32 {
     let is_beside_line = |note: &&Note| board.commit_lines.iter().any(|line| line.area.y == note.area.y);
     side_notes(board).filter(is_beside_line).map(|note| note_edges(note, crop).1).max().unwrap_or(0)
 }
 
 /// Returns how far the first band must move up, so that the table's headings fit between it and the first row.
-pub fn rise(board: &Board, table: &Table) -> i32 {
+pub(crate) fn rise(board: &Board, table: &Table) -> i32 {
     let top = board.rows[0].area.y as i32;
     let label_bottoms = commit_lines(board, table).iter().map(|line| line.area.y as i32 + LINE_HEIGHT);
     let text_bottoms =
@@ -52,7 +52,7 @@ pub fn rise(board: &Board, table: &Table) -> i32 {
 }
 
 /// Draws the notes, commit lines and walls. The first band is moved up by `rise`.
-pub fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: i32, crop: i32) {
+pub(crate) fn draw(sheet: &mut Sheet, board: &Board, table: &Table, logs: &Logs, rise: i32, crop: i32) {
     let shifted_y = |y: f64| if y < board.rows[0].area.y { y as i32 - rise } else { y as i32 };
     for note in side_notes(board) {
         // Here the title is not bold, so it always needs a colon.

@@ -3,13 +3,13 @@
 //! The caller uses the first layout whose smallest font is still 7 pt when the figure is printed 160 mm wide.
 
 /// The maximum width of a drawing that is legible at 160 mm, px.
-pub const LEGIBLE_WIDTH: i32 = 684;
+pub(crate) const LEGIBLE_WIDTH: i32 = 684;
 /// The numbers of log columns to try. The first is the default.
-pub const COLUMNS: [u64; 5] = [12, 9, 7, 5, 3];
+pub(super) const COLUMNS: [u64; 5] = [12, 9, 7, 5, 3];
 
 /// The space to the left of the nodes in which messages in flight are drawn. They are always listed below the rows too.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Gutter {
+pub(super) enum Gutter {
     Wide,
     Narrow,
     None,
@@ -17,7 +17,7 @@ pub enum Gutter {
 
 /// The parameters of one layout.
 #[derive(Clone, Copy)]
-pub struct Fit {
+pub(super) struct Fit {
     /// The space beside a node, in entries of a log.
     pub columns: u64,
     pub gutter: Gutter,
@@ -27,7 +27,7 @@ pub struct Fit {
 
 impl Fit {
     /// Returns the layout for a figure without a width limit.
-    pub fn loose(columns: u64) -> Fit {
+    pub(crate) fn loose(columns: u64) -> Fit {
         Fit { columns, gutter: Gutter::Wide, is_tight: false }
     }
 
@@ -35,7 +35,7 @@ impl Fit {
     ///
     /// `is_enough` says whether a number of columns still shows every important entry. Fewer columns than that are
     /// tried only after the gutter has been removed.
-    pub fn all(is_enough: impl Fn(u64) -> bool) -> Vec<Fit> {
+    pub(super) fn all(is_enough: impl Fn(u64) -> bool) -> Vec<Fit> {
         let harmless_reductions = COLUMNS[1..].iter().take_while(|columns| is_enough(**columns)).count();
         let enough = &COLUMNS[..=harmless_reductions];
         let tight = |columns: u64, gutter: Gutter| Fit { columns, gutter, is_tight: true };

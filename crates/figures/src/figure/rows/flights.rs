@@ -28,14 +28,14 @@ const CORNER_RADIUS: i32 = 5;
 const NO_OP_RADIUS: i32 = 5;
 
 /// Equal messages from one node, or to one node.
-pub struct Group {
+pub(super) struct Group {
     from: NodeSet,
     to: NodeSet,
     label: String,
 }
 
 /// Groups the messages in flight, the oldest first.
-pub fn groups(world: &World) -> Vec<Group> {
+pub(crate) fn groups(world: &World) -> Vec<Group> {
     let kinds = world.scenario().protocol.message_kinds();
     let mut groups: Vec<Group> = Vec::new();
     for message in flights(world) {
@@ -51,7 +51,7 @@ pub fn groups(world: &World) -> Vec<Group> {
 }
 
 /// Lists the messages below the rows.
-pub fn list(sheet: &mut Sheet, groups: &[Group]) {
+pub(super) fn list(sheet: &mut Sheet, groups: &[Group]) {
     let listed = groups[groups.len().saturating_sub(MAX_LISTED_GROUPS)..].iter();
     let list: Vec<_> =
         listed.map(|group| format!("{} from {} to {}", group.label, nodes(group.from), nodes(group.to))).collect();
@@ -63,7 +63,14 @@ pub fn list(sheet: &mut Sheet, groups: &[Group]) {
 ///
 /// `traffic` lists the messages. `board` has the coordinates of the rows and inboxes, and `flow` those of everything
 /// that moves. `work`, the nodes' pending items, only affects the wording of the legend.
-pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: &Traffic, board: &Board, flow: &Flow) {
+pub(crate) fn draw(
+    sheet: &mut Sheet,
+    world: &World,
+    work: Option<&OpenWork>,
+    traffic: &Traffic,
+    board: &Board,
+    flow: &Flow,
+) {
     let inboxes = Vec::from_iter(board.rows.iter().map(|row| &row.inbox));
     let font = board.gutter.font;
     // Ordinary messages get thin lines (`paths`, up to a limit), and emphasised ones get arrows (`ways`).

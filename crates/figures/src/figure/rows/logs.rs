@@ -21,7 +21,7 @@ use std::ops::Range;
 const DUPLICATE_MARK: &str = "*";
 
 /// Adds the log columns to `table`, and their legend and notes to `sheet`.
-pub fn fill(
+pub(super) fn fill(
     table: &mut Table,
     sheet: &mut Sheet,
     logs: &Logs,
@@ -45,7 +45,7 @@ pub fn fill(
 }
 
 /// Adds a column with the stripes for these indexes, unless there are none.
-pub fn add_stripes(table: &mut Table, overview: &Overview, indexes: Range<u64>, problem: Problem) {
+pub(crate) fn add_stripes(table: &mut Table, overview: &Overview, indexes: Range<u64>, problem: Problem) {
     let label = match indexes.end - indexes.start {
         0 => return,
         1 => indexes.start.to_string(),
@@ -103,12 +103,12 @@ fn add_legend(sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, key: EntryKey) 
 }
 
 /// Converts an index into `logs.columns` to a column of the table, which has an extra column for each range of stripes.
-pub fn table_column(logs: &Logs, column: usize) -> usize {
+pub(crate) fn table_column(logs: &Logs, column: usize) -> usize {
     let begins_with_stripes = logs.columns.first().is_some_and(|first| *first > 1);
     column + usize::from(begins_with_stripes) + (0..=column).filter(|earlier| logs.skips_before(*earlier)).count()
 }
 
 /// Returns the label of the line that marks how far one side of a partition has committed.
-pub fn line_label(logs: &Logs, side: usize) -> String {
+pub(crate) fn line_label(logs: &Logs, side: usize) -> String {
     format!("{} {}", stage::CONFIRMED.0, stage::committed_extent(&logs.lines[side], logs))
 }

@@ -16,7 +16,7 @@ mod flights;
 mod logs;
 mod pictures;
 mod role;
-pub mod series;
+pub(crate) mod series;
 mod table;
 
 use super::pixels::{self, At};
@@ -70,12 +70,12 @@ const TABLE_LEFT_MARGIN: i32 = 16;
 const TABLE_RIGHT_MARGIN: i32 = 6;
 
 /// Draws the rows at the cursor, with space for `columns` entries, as far as `viewer` knows them.
-pub fn draw(session: &Session, now_us: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
+pub(crate) fn draw(session: &Session, now_us: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
     with_run(session, now_us, viewer, |run| draw_with(run, Fit::loose(columns)))
 }
 
 /// Like [`draw`], but picks the most detailed layout that is legible in print, or else the narrowest one.
-pub fn draw_legibly(session: &Session, now_us: u64, viewer: Option<NodeId>) -> Sheet {
+pub(crate) fn draw_legibly(session: &Session, now_us: u64, viewer: Option<NodeId>) -> Sheet {
     with_run(session, now_us, viewer, |run| {
         let mut narrowest: Option<Sheet> = None;
         for fit in Fit::all(|columns| run.has_enough_columns(columns)) {

@@ -40,7 +40,7 @@ fn add_decisions(table: &mut Table, decisions: &[Option<Label>]) {
 /// Adds a column group for each Paxos ballot.
 ///
 /// An [`Attempt`] is one ballot. Promises get a column only if there is room for them (`attempts.detailed`).
-pub fn fill_paxos(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
+pub(crate) fn fill_paxos(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
     use paxos::words as text;
     if attempts.wants.iter().any(Option::is_some) {
         // Show the value that a proposer wants as plain text, because a cell means that a value is accepted.
@@ -124,7 +124,7 @@ fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
 }
 
 /// Adds a column group for each FloodSet round, with a column for each value.
-pub fn fill_floodset(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
+pub(crate) fn fill_floodset(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
     use floodset::words as text;
     // Each round that is shown, with its first column.
     let mut starts = Vec::new();
@@ -160,7 +160,7 @@ pub fn fill_floodset(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge
 }
 
 /// Adds a column group for each Ben-Or round, with each node's estimate and the reason for its next one.
-pub fn fill_ben_or(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
+pub(crate) fn fill_ben_or(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
     use ben_or::words as text;
     for (index, (round, tally)) in votes.rounds.iter().enumerate() {
         let vote = |node: NodeId| votes.votes[node.index()][index].as_ref();
@@ -181,7 +181,7 @@ pub fn fill_ben_or(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
 }
 
 /// Adds the broadcast messages in each node's order of delivery, with lines between equal messages in adjacent rows.
-pub fn fill_broadcast(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &Cluster) {
+pub(crate) fn fill_broadcast(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &Cluster) {
     use broadcast::words as text;
     let sequence = |node: NodeId| &orders.sequences[node.index()];
     let first_column = table.columns.len();
@@ -209,7 +209,7 @@ const MAX_CHIPS: usize = 5;
 
 /// Appends columns for each node's pending items and what it waits for. A tight table has the latter in its notes
 /// instead.
-pub fn add_pending_work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
+pub(crate) fn add_pending_work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
     let work_of = |node: NodeId| &work.nodes[node.index()];
     let cell = |chip: &Chip| {
         Symbol::Cell(Cell {

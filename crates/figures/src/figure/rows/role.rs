@@ -12,7 +12,7 @@ use consensus_views::text::{BOLD, SMALL};
 const LINE_HEIGHT: i32 = 14;
 
 /// A node's status in bold, and the lines of detail below it.
-pub struct Role {
+pub(super) struct Role {
     status: String,
     details: Vec<String>,
 }
@@ -22,7 +22,7 @@ impl Role {
     ///
     /// A Byzantine node runs as two twins, and `twin_label` says which of them this node is or receives messages from.
     /// `epoch_word` is the protocol's word for an epoch, such as "term"; if it is empty, the epoch is not shown.
-    pub fn of(
+    pub(super) fn of(
         cluster: &Cluster,
         problem: Problem,
         node: &Node,
@@ -45,7 +45,7 @@ impl Role {
 
     /// Adds a line for each fact about the node, such as a timer or a lease, that the figure does not show elsewhere.
     /// Returns a footnote with the facts that do not fit in the row.
-    pub fn add_facts(&mut self, evidence: &Evidence, row: &Row) -> Option<String> {
+    pub(crate) fn add_facts(&mut self, evidence: &Evidence, row: &Row) -> Option<String> {
         let is_missing = |fact: &Fact| match fact {
             Fact::Epoch(epoch) => *epoch == 0,
             Fact::Timeout { .. } => row.countdown.is_none(),
@@ -60,7 +60,7 @@ impl Role {
     }
 
     /// Inserts `text` at the start of the first line of details.
-    pub fn prepend_detail(&mut self, text: String) {
+    pub(crate) fn prepend_detail(&mut self, text: String) {
         match self.details.first_mut() {
             Some(line) => *line = format!("{text}, {line}"),
             None => self.details.push(text),
@@ -71,12 +71,12 @@ impl Role {
         usize::from(!self.status.is_empty()) + self.details.len()
     }
 
-    pub fn width(&self) -> i32 {
+    pub(super) fn width(&self) -> i32 {
         self.details.iter().map(|line| SMALL.width(line)).fold(BOLD.width(&self.status), i32::max)
     }
 
     /// Draws the label left-aligned at `x` and vertically centred on `centre_y`.
-    pub fn draw(&self, drawing: &mut Drawing, (x, centre_y): At, status: Status) {
+    pub(crate) fn draw(&self, drawing: &mut Drawing, (x, centre_y): At, status: Status) {
         let ink = if status == Status::Crashed { Ink::Alarm } else { Ink::Text };
         let first = Some((&self.status, BOLD, ink)).filter(|(text, ..)| !text.is_empty());
         let lines = first.into_iter().chain(self.details.iter().map(|line| (line, SMALL, Ink::Soft)));

@@ -9,7 +9,7 @@ use consensus_protocols::protocol::NodeId;
 use consensus_views::text::{BODY, BOLD, SMALL};
 
 /// The space between two columns.
-pub const GAP: i32 = 10;
+pub(crate) const GAP: i32 = 10;
 /// The additional space between two groups.
 const GROUP_GAP: i32 = 16;
 /// The space between two columns of a tight table.
@@ -23,7 +23,7 @@ const SUBTITLE_LINE_2: usize = 2;
 const LABEL_LINE: usize = 3;
 
 /// A symbol for each node.
-pub struct Column {
+pub(super) struct Column {
     /// The title and the subtitle of the group that begins with this column, if one does.
     pub group: Option<[String; 2]>,
     pub label: String,
@@ -49,7 +49,7 @@ impl Column {
 }
 
 /// A line between two cells, each given by its node and its column.
-pub struct Link {
+pub(super) struct Link {
     pub from: (NodeId, usize),
     pub to: (NodeId, usize),
     /// The colour of a line between neighbouring rows; `None` for an arrow that goes around the cells.
@@ -58,7 +58,7 @@ pub struct Link {
 
 /// Columns of symbols, and the lines between their cells.
 #[derive(Default)]
-pub struct Table {
+pub(super) struct Table {
     pub nodes: usize,
     pub columns: Vec<Column>,
     pub links: Vec<Link>,
@@ -72,29 +72,29 @@ pub struct Table {
 }
 
 impl Table {
-    pub fn new(nodes: usize) -> Table {
+    pub(super) fn new(nodes: usize) -> Table {
         Table { nodes, ..Table::default() }
     }
 
     /// Begins a group with the next column. In a tight table, its subtitle breaks after the first comma.
-    pub fn group(&mut self, title: &str, subtitle: &str) {
+    pub(crate) fn group(&mut self, title: &str, subtitle: &str) {
         let subtitle = if self.is_tight { subtitle.replacen(", ", ",\n", 1) } else { subtitle.to_owned() };
         self.next_group = Some([title.to_owned(), subtitle]);
     }
 
     /// Appends a column, calling `symbol` for each node.
-    pub fn column(&mut self, label: &str, symbol: impl Fn(NodeId) -> Symbol) {
+    pub(crate) fn column(&mut self, label: &str, symbol: impl Fn(NodeId) -> Symbol) {
         let symbols = (0..self.nodes as u8).map(NodeId).map(symbol).collect();
         self.columns.push(Column { group: self.next_group.take(), label: label.to_owned(), symbols, x: 0, width: 0 });
     }
 
     /// Returns the space between two columns.
-    pub fn gap(&self) -> i32 {
+    pub(crate) fn gap(&self) -> i32 {
         if self.is_tight { TIGHT_GAP } else { GAP }
     }
 
     /// Places the columns to the right of `left`, and returns their right edge.
-    pub fn arrange(&mut self, left: i32) -> i32 {
+    pub(crate) fn arrange(&mut self, left: i32) -> i32 {
         let gap = self.gap();
         let mut x = left;
         // The right edge of the last group's heading.
@@ -115,18 +115,18 @@ impl Table {
     }
 
     /// Returns the heading lines that are in use or reserved.
-    pub fn heading_lines(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn heading_lines(&self) -> impl Iterator<Item = usize> {
         (TITLE_LINE..=LABEL_LINE).filter(|line| {
             self.reserved_lines.contains(line) || self.columns.iter().any(|column| !column.heading(*line).is_empty())
         })
     }
 
-    pub fn heading_height(&self) -> i32 {
+    pub(crate) fn heading_height(&self) -> i32 {
         HEADING_LINE_HEIGHT * self.heading_lines().count() as i32
     }
 
     /// Returns the top and the bottom of the group title that covers `x`, if any. The headings end at y = `bottom`.
-    pub fn title_span_at(&self, x: i32, bottom: i32) -> Option<(i32, i32)> {
+    pub(crate) fn title_span_at(&self, x: i32, bottom: i32) -> Option<(i32, i32)> {
         let covers_x = |column: &Column| {
             column.group.as_ref().is_some_and(|[title, _]| (column.x..column.x + BOLD.width(title)).contains(&x))
         };
@@ -135,7 +135,7 @@ impl Table {
     }
 
     /// Draws the headings so that they end at y = `bottom`.
-    pub fn draw_headings(&self, drawing: &mut Drawing, bottom: i32) {
+    pub(crate) fn draw_headings(&self, drawing: &mut Drawing, bottom: i32) {
         for (index, line) in (0..).zip(self.heading_lines()) {
             let y = bottom - self.heading_height() + HEADING_LINE_HEIGHT * index + HEADING_LINE_HEIGHT / 2;
             for column in &self.columns {
@@ -150,7 +150,7 @@ impl Table {
     }
 
     /// Describes a row for screen readers. Each group's title is mentioned only once.
-    pub fn describe(&self, row: usize, describe_symbol: impl Fn(&Symbol) -> String) -> String {
+    pub(crate) fn describe(&self, row: usize, describe_symbol: impl Fn(&Symbol) -> String) -> String {
         let mut parts = Vec::new();
         let mut title = "";
         for column in &self.columns {

@@ -27,7 +27,7 @@ const TEXT_OFFSET: f64 = 13.5;
 const NUMBER_WIDTH: i32 = 24;
 
 /// Draws the footer from `y` downwards, and sets the height of the sheet to end below it.
-pub fn write(sheet: &mut Sheet, world: &World, excerpt: &Excerpt, used_markers: &BTreeSet<Marker>, mut y: f64) {
+pub(super) fn write(sheet: &mut Sheet, world: &World, excerpt: &Excerpt, used_markers: &BTreeSet<Marker>, mut y: f64) {
     let sheet_width = f64::from(sheet.width);
     let (mut footer, legend_height) =
         markers::legend(used_markers, world.scenario().protocol, point(0.0, y), sheet_width, SMALL);

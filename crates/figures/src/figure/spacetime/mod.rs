@@ -5,7 +5,7 @@
 //! had to move away from its line.
 
 mod footer;
-pub mod rounds;
+pub(crate) mod rounds;
 mod spacing;
 
 use super::excerpt::Excerpt;
@@ -68,7 +68,7 @@ struct Diagram<'a> {
 /// Draws an excerpt of `world` for a page of `width_mm`. Returns the sheet, and warnings for the author.
 ///
 /// `steps` selects a step axis or a time axis. The default is time if that is legible.
-pub fn draw(world: &World, excerpt: &Excerpt, steps: Option<bool>, width_mm: u64) -> (Sheet, Vec<String>) {
+pub(crate) fn draw(world: &World, excerpt: &Excerpt, steps: Option<bool>, width_mm: u64) -> (Sheet, Vec<String>) {
     let row_spacing = lane_height(world);
     let header = if excerpt.sentences.is_empty() { 0.0 } else { HEADER_HEIGHT };
     let rows = (0..world.scenario().nodes).map(|node| header + OUTER_MARGIN + row_spacing * f64::from(node)).collect();

@@ -64,7 +64,7 @@ const TALL_LANE: f64 = 40.0;
 
 /// Upper limits on the content of a diagram.
 #[derive(Clone, Copy)]
-pub struct Density {
+pub(crate) struct Density {
     pub strips: usize,
     pub messages: usize,
     /// The total number of columns that late messages pass through.
@@ -72,7 +72,7 @@ pub struct Density {
 }
 
 /// A finished diagram, with warnings for its author.
-pub struct Drawn {
+pub(crate) struct Drawn {
     pub sheet: Sheet,
     pub advice: Vec<String>,
     /// Whether the diagram is small and simple enough to be preferred to one with a time or step axis.
@@ -82,7 +82,7 @@ pub struct Drawn {
 /// Draws a range with its causes. With `may_extend_end`, later events may be added to complete its last rounds.
 ///
 /// Returns `None` if it has no messages, too many, or a round that is wider than the paper.
-pub fn draw(
+pub(crate) fn draw(
     session: &Session,
     extent: &Extent,
     filter: &Filter<'_>,
@@ -105,7 +105,7 @@ pub fn draw(
 
 /// Draws an episode, such as one election, with the start time of each column. Returns `None` if it has no messages, or
 /// a round that is wider than the paper.
-pub fn draw_episode(world: &World, excerpt: Excerpt, exchange: Exchange, width_mm: u64) -> Option<Drawn> {
+pub(crate) fn draw_episode(world: &World, excerpt: Excerpt, exchange: Exchange, width_mm: u64) -> Option<Drawn> {
     // Without numbered sentences, the footer describes the marks.
     let description: String = if excerpt.sentences.is_empty() {
         String::new()
@@ -117,7 +117,7 @@ pub fn draw_episode(world: &World, excerpt: Excerpt, exchange: Exchange, width_m
 }
 
 /// Returns the number of strips that an exchange takes at the default width; `None` if it is too dense.
-pub fn strips_within(world: &World, exchange: Exchange, limit: Density) -> Option<usize> {
+pub(crate) fn strips_within(world: &World, exchange: Exchange, limit: Density) -> Option<usize> {
     if exchange.messages.len() > limit.messages {
         return None;
     }
@@ -175,7 +175,7 @@ fn draw_exchange(
 
 /// Returns the beats (narrated steps) that say what no arrow shows: a fault, or the protocol rule that caused a step.
 /// Keeps only the first beat for each rule, and the first delivery with a reason.
-pub fn explanatory_beats(beats: &[Beat]) -> Vec<Beat> {
+pub(crate) fn explanatory_beats(beats: &[Beat]) -> Vec<Beat> {
     let mut explained_rules = IndexSet::new();
     let is_explanatory = |beat: &&Beat| match &beat.claim {
         BeatClaim::Delivered { reason, .. } => reason.is_some() && explained_rules.insert(DELIVERY_RULE),

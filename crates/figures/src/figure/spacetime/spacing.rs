@@ -34,7 +34,7 @@ const NO_HEADING_COST: f64 = 0.5;
 
 /// Extra space for the labels of an event: before it, between its arrival and its action, and after it.
 #[derive(Clone, Copy, Default, PartialEq)]
-pub struct Padding {
+pub(crate) struct Padding {
     before: f64,
     between: f64,
     after: f64,
@@ -42,7 +42,7 @@ pub struct Padding {
 
 impl Padding {
     /// Returns larger paddings to try for a label. Each adds fractions of the label's `width`.
-    pub fn larger(self, width: f64) -> impl Iterator<Item = Padding> {
+    pub(crate) fn larger(self, width: f64) -> impl Iterator<Item = Padding> {
         let between = [0.2, 0.45, 0.75, 1.1].map(|fraction| [0.0, fraction, 0.0]);
         let around = [[0.5, 0.0, 0.0], [1.1, 0.0, 0.0], [0.0, 0.0, 0.5], [0.0, 0.0, 1.1], [0.6, 0.6, 0.6]];
         let add = move |[before, between, after]: [f64; 3]| Padding {
@@ -85,21 +85,21 @@ struct Constraints {
 }
 
 /// The constraints of all drawn events, by event index.
-pub struct Spacing {
+pub(super) struct Spacing {
     events: BTreeMap<u32, Constraints>,
     /// The width of a strip.
     width: f64,
 }
 
 /// The positions of the events on strips that lie end to end.
-pub struct Strips {
+pub(crate) struct Strips {
     pub positions: BTreeMap<u32, EventCoordinates>,
     pub count: usize,
     pub last_width: f64,
 }
 
 impl Spacing {
-    pub fn new(content: &Content, width: f64) -> Spacing {
+    pub(super) fn new(content: &Content, width: f64) -> Spacing {
         let mut events: BTreeMap<u32, Constraints> = BTreeMap::new();
         fn constraints_of(events: &mut BTreeMap<u32, Constraints>, event: u32, node: NodeId) -> &mut Constraints {
             let constraints = events.entry(event).or_default();
@@ -144,20 +144,20 @@ impl Spacing {
     }
 
     /// Returns the number of events on the axis.
-    pub fn len(&self) -> usize {
+    pub(super) fn len(&self) -> usize {
         self.events.len()
     }
 
-    pub fn padding(&self, event: u32) -> Padding {
+    pub(crate) fn padding(&self, event: u32) -> Padding {
         self.events.get(&event).map(|constraints| constraints.padding).unwrap_or_default()
     }
 
-    pub fn set_padding(&mut self, event: u32, padding: Padding) {
+    pub(crate) fn set_padding(&mut self, event: u32, padding: Padding) {
         self.events.entry(event).or_default().padding = padding;
     }
 
     /// Adds space around an event, and between its arrival and its action, up to the width of a whole strip.
-    pub fn set_apart(&mut self, event: u32, by: f64) {
+    pub(crate) fn set_apart(&mut self, event: u32, by: f64) {
         let constraints = self.events.entry(event).or_default();
         // The event takes 2.5 margins: one on each side, and half of one between its arrival and its action.
         let max_margin = (self.width - MARKER_WIDTH - 2.0 * INSET) / 2.5;
@@ -176,7 +176,7 @@ impl Spacing {
     }
 
     /// Returns the positions of the events on one strip, however long that gets.
-    pub fn unwrapped(&self) -> Strips {
+    pub(crate) fn unwrapped(&self) -> Strips {
         let positions = self.pack_left(&self.single_strip());
         let used = positions.last_key_value().map_or(0.0, |(_, position)| position.acts) + INSET;
         // Leave a quarter of a strip for the labels of the last events.
@@ -184,7 +184,7 @@ impl Spacing {
     }
 
     /// Returns the positions of the events on strips of the given width.
-    pub fn strips(&self) -> Strips {
+    pub(crate) fn strips(&self) -> Strips {
         let mut starts = self.single_strip();
         let mut positions = self.pack_left(&starts);
         while let Some(next) = starts.last().and_then(|start| self.find_break(&positions, *start)) {

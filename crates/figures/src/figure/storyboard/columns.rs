@@ -14,12 +14,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-pub const CELL_FONT: Font = Font(SMALL.0, true);
-pub const NODE_WIDTH: i32 = 26;
+pub(crate) const CELL_FONT: Font = Font(SMALL.0, true);
+pub(crate) const NODE_WIDTH: i32 = 26;
 const MIN_TEXT_WIDTH: i32 = 13;
 const MAX_TEXT_WIDTH: f64 = 62.0;
 /// The space between two columns.
-pub const GAP: i32 = 3;
+pub(crate) const GAP: i32 = 3;
 /// Columns merge above this width even if the panel is wider, so that more room does not add more detail.
 const MAX_UNMERGED_WIDTH: i32 = 340;
 const CELL_PADDING: i32 = 7;
@@ -28,7 +28,7 @@ const GAP_COLUMN_WIDTH: i32 = 9;
 
 /// A column for one log index, or for a range of them.
 #[derive(Clone)]
-pub struct Column {
+pub(super) struct Column {
     pub indices: RangeInclusive<u64>,
     pub heading: String,
     pub width: i32,
@@ -37,7 +37,7 @@ pub struct Column {
 }
 
 /// The layout of everything to the right of the nodes.
-pub struct Columns {
+pub(super) struct Columns {
     pub columns: Vec<Column>,
     /// Whether a cell shows the epoch of its entry in place of the name, as in the Raft paper. It does if the logs have
     /// several epochs, and these identify the entries.
@@ -63,7 +63,7 @@ fn entries_at(storyboard: &Storyboard, index: u64) -> impl Iterator<Item = Optio
 
 impl Columns {
     /// Returns the columns for panels of this width.
-    pub fn of(storyboard: &Storyboard, width: i32) -> Columns {
+    pub(super) fn of(storyboard: &Storyboard, width: i32) -> Columns {
         let first = &storyboard.panels[0].snapshot;
         let indices: BTreeSet<u64> =
             snapshots(storyboard).flat_map(|snapshot| snapshot.entries().map(|(_, index, _)| index)).collect();
@@ -104,17 +104,17 @@ impl Columns {
     }
 
     /// Returns whether no index is omitted.
-    pub fn is_complete(&self) -> bool {
+    pub(crate) fn is_complete(&self) -> bool {
         self.columns.iter().all(|column| !column.is_gap)
     }
 
-    pub fn width(&self) -> i32 {
+    pub(super) fn width(&self) -> i32 {
         let cells: i32 = self.columns.iter().map(|column| column.width + GAP).sum();
         NODE_WIDTH + GAP + self.epoch_width + cells + self.remark_width
     }
 
     /// Returns the text of a cell and its epoch tag, which may be empty.
-    pub fn texts(&self, snapshot: &Snapshot, entry: &Entry, indices: &RangeInclusive<u64>) -> (String, String) {
+    pub(crate) fn texts(&self, snapshot: &Snapshot, entry: &Entry, indices: &RangeInclusive<u64>) -> (String, String) {
         let Font(font_size, is_bold) = CELL_FONT;
         let text = match &*entry.name {
             _ if self.shows_epochs => entry.epoch.to_string(),

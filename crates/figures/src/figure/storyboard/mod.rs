@@ -43,7 +43,6 @@ const MAX_ENTRIES: u64 = 1000;
 const MAX_NODES: u8 = 9;
 
 /// One moment of a storyboard.
-#[non_exhaustive]
 pub struct Panel {
     pub snapshot: Snapshot,
     /// What has happened since the panel that this one `follows`, in order, and then what is still pending.
@@ -53,14 +52,13 @@ pub struct Panel {
 }
 
 /// The panels of a run.
-#[non_exhaustive]
 pub struct Storyboard {
     pub panels: Vec<Panel>,
 }
 
 /// Returns whether a storyboard is the best figure for a run: it has had a fault or a Byzantine node, and is not too
 /// large.
-pub fn suits(world: &World) -> bool {
+pub(crate) fn suits(world: &World) -> bool {
     // Faults that a script injects into a log before the first message are setup, not turning points.
     let is_scripted_log = run::is_log(world) && world.interventions().is_empty();
     let start = if is_scripted_log { world.trace().messages.get(0).map_or(0, |first| first.sent) } else { 0 };

@@ -47,7 +47,7 @@ fn change_mark(before: Option<&Snapshot>, now: &Snapshot, node: NodeId, log_inde
 }
 
 /// Draws the rows of a panel of this width. Returns them with their height.
-pub fn draw(storyboard: &Storyboard, index: usize, columns: &Columns, width: i32) -> (Drawing, i32) {
+pub(crate) fn draw(storyboard: &Storyboard, index: usize, columns: &Columns, width: i32) -> (Drawing, i32) {
     let panel = &storyboard.panels[index];
     let snapshot = &panel.snapshot;
     let mut drawing = Drawing::default();
@@ -298,7 +298,13 @@ fn sample_ink(storyboard: &Storyboard, columns: &Columns, style: BoxStyle) -> In
 }
 
 /// Draws the legend from `top` downwards, and returns its height.
-pub fn draw_legend(drawing: &mut Drawing, storyboard: &Storyboard, columns: &Columns, width: i32, top: i32) -> i32 {
+pub(crate) fn draw_legend(
+    drawing: &mut Drawing,
+    storyboard: &Storyboard,
+    columns: &Columns,
+    width: i32,
+    top: i32,
+) -> i32 {
     let (mut x, mut y) = (0, top + CELL_HEIGHT / 2);
     for (icon, meaning) in legend_entries(storyboard, columns) {
         let indent = if icon == LegendIcon::None { 0 } else { ICON_WIDTH + ICON_LABEL_GAP };

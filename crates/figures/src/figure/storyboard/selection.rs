@@ -159,7 +159,7 @@ impl Summary {
 ///
 /// `fork` is the number of events after which an alternative ending diverges. That snapshot is kept too, and one panel
 /// is reserved for the alternative ending.
-pub fn choose(snapshots: &[Snapshot], fork: Option<u32>) -> Vec<usize> {
+pub(crate) fn choose(snapshots: &[Snapshot], fork: Option<u32>) -> Vec<usize> {
     let summaries: Vec<Summary> = snapshots.iter().map(Summary::of).collect();
     // A violation needs its own panel only if a fault follows it. Otherwise the last panel shows it equally well.
     let violation = snapshots.last().and_then(|last| {

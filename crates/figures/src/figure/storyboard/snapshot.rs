@@ -28,7 +28,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The pseudo-index of a node's decision, which sorts last in its row.
-pub const DECISION: u64 = u64::MAX;
+pub(crate) const DECISION: u64 = u64::MAX;
 
 /// The maximum number of user commands that keep a column of their own.
 const MAX_USER_COMMANDS: usize = 3;
@@ -38,7 +38,6 @@ const STALL_US: u64 = 1_000_000;
 
 /// A command or a value that a node holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// Empty for a no-op.
     pub name: Rc<str>,
@@ -66,7 +65,6 @@ pub type Row = BTreeMap<u64, Entry>;
 
 /// A run at one moment.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Snapshot {
     pub world: World,
     pub cluster: Cluster,
@@ -197,7 +195,7 @@ impl Snapshot {
 
 /// Takes snapshots, and gives each FloodSet value the same index in all of them.
 #[derive(Default)]
-pub struct Reader {
+pub(super) struct Reader {
     values: IndexSet<Rc<str>>,
     previous_rows: Vec<Row>,
     stall_watch: StallWatch,
@@ -205,7 +203,7 @@ pub struct Reader {
 
 impl Reader {
     /// Returns a snapshot for each of `moments`, which are event counts.
-    pub fn read(&mut self, session: &Session, moments: &[u32]) -> Vec<Snapshot> {
+    pub(super) fn read(&mut self, session: &Session, moments: &[u32]) -> Vec<Snapshot> {
         let mut past = Past::default();
         past.follow(session);
         self.previous_rows.clear();

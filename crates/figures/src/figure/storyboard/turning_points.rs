@@ -13,13 +13,13 @@ use std::collections::BTreeSet;
 const MAX_CANDIDATES: usize = 48;
 
 /// Returns whether a fault directly affects nodes or messages.
-pub fn is_shown(fault: &Event) -> bool {
+pub(crate) fn is_shown(fault: &Event) -> bool {
     !matches!(fault.kind, EventKind::Rule | EventKind::TakeOver)
 }
 
 /// Returns the events in which the user or a script drops, delays or duplicates a message. Releasing a delayed message
 /// does not count as a second delay.
-pub fn message_faults(world: &World) -> Vec<(u32, Event)> {
+pub(crate) fn message_faults(world: &World) -> Vec<(u32, Event)> {
     let mut delayed_ids = BTreeSet::new();
     let is_fault = |(_, event): &(u32, Event)| match event.kind {
         EventKind::Delay => delayed_ids.insert(event.data),
@@ -29,7 +29,7 @@ pub fn message_faults(world: &World) -> Vec<(u32, Event)> {
 }
 
 /// Returns the candidate moments from `from` to the cursor in ascending order, including both ends and `fork`.
-pub fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
+pub(super) fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
     let world = session.world();
     let mut moments = milestone_moments(world);
     moments.extend(new_epochs(session, from));
@@ -72,7 +72,7 @@ fn milestone_moments(world: &World) -> BTreeSet<u32> {
 }
 
 /// Returns the moment after the first violation.
-pub fn violation(world: &World) -> Option<u32> {
+pub(super) fn violation(world: &World) -> Option<u32> {
     let mut milestones = world.trace().milestones.iter();
     milestones
         .find(|milestone| matches!(milestone.kind, MilestoneKind::Violated { .. }))
@@ -147,7 +147,7 @@ fn peak_of_first_equivocation(mut world: World, end: u32) -> Option<u32> {
 
 /// Returns the number of events after which two runs diverge. Fails if they share nothing beyond `from` and the start
 /// of the nodes, or if one is a prefix of the other.
-pub fn fork(one: &World, other: &World, from: u32) -> Result<u32, FigureError> {
+pub(crate) fn fork(one: &World, other: &World, from: u32) -> Result<u32, FigureError> {
     let (ours, theirs) = (one.scenario(), other.scenario());
     let pairs = one.trace().events.iter().zip(other.trace().events.iter());
     let same_events = pairs.take_while(|(ours, theirs)| ours == theirs).count() as u32;

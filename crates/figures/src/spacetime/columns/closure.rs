@@ -13,7 +13,7 @@ use consensus_views::protocols::narration::MessageRole;
 use std::collections::BTreeSet;
 
 /// Returns the messages with the `chosen` ids, the rest of their rounds, the replies, and recursively all their causes.
-pub fn causal_closure(source: &Source<'_>, grouping: &Grouping, chosen: &[u32]) -> BTreeSet<usize> {
+pub(crate) fn causal_closure(source: &Source<'_>, grouping: &Grouping, chosen: &[u32]) -> BTreeSet<usize> {
     let mut pending: Vec<usize> = chosen.iter().filter_map(|id| source.index_of(*id)).collect();
     let mut included = BTreeSet::new();
     let mut visited_rounds = BTreeSet::new();

@@ -23,11 +23,11 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// The index of a horizontal line. A node's lane is its index, and the clients share one lane after the last node's.
-pub type Lane = usize;
+pub(super) type Lane = usize;
 
 /// What becomes of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum End {
+pub(super) enum End {
     /// The message arrives in this event.
     Arrives(u32),
     Lost,
@@ -38,7 +38,7 @@ pub enum End {
 
 /// A message between nodes, a client's request, or a reply to a client.
 #[derive(Clone, Debug)]
-pub struct Arrow {
+pub(super) struct Arrow {
     /// The message id, or `None` for an arrow from or to a client.
     pub id: Option<u32>,
     pub round: usize,
@@ -63,7 +63,7 @@ pub struct Arrow {
 
 /// The kind of a note. Most notes of one event are drawn in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum NoteKind {
+pub(crate) enum NoteKind {
     Quorum,
     /// The vote count of a round that did not reach a quorum.
     TooFew,
@@ -97,7 +97,7 @@ impl NoteKind {
 
 /// An annotation on a lane.
 #[derive(Clone, Debug)]
-pub struct Note {
+pub(super) struct Note {
     pub event: u32,
     pub lane: Lane,
     pub kind: NoteKind,
@@ -123,7 +123,12 @@ pub(crate) struct Exchange {
 
 impl Exchange {
     /// Builds the exchange of `events` from the `chosen` message ids and their causes, filtered by `wanted`.
-    pub fn of(source: &Source<'_>, chosen: &[u32], events: Range<u32>, wanted: impl Fn(&Message) -> bool) -> Exchange {
+    pub(crate) fn of(
+        source: &Source<'_>,
+        chosen: &[u32],
+        events: Range<u32>,
+        wanted: impl Fn(&Message) -> bool,
+    ) -> Exchange {
         let grouping = Grouping::of(source);
         let indices =
             causal_closure(source, &grouping, chosen).into_iter().filter(|index| wanted(&source.messages[*index]));
@@ -131,7 +136,7 @@ impl Exchange {
     }
 
     /// Builds the exchange of `events` from exactly the `wanted` messages, without adding their causes.
-    pub fn exactly(source: &Source<'_>, events: Range<u32>, wanted: impl Fn(&Message) -> bool) -> Exchange {
+    pub(crate) fn exactly(source: &Source<'_>, events: Range<u32>, wanted: impl Fn(&Message) -> bool) -> Exchange {
         let indices = (0..source.messages.len()).filter(|index| wanted(&source.messages[*index]));
         let mut exchange = Exchange::from_indices(source, &Grouping::of(source), indices, events);
         // Do not fade every message, as would happen if all go to crashed nodes.
@@ -185,7 +190,7 @@ impl Exchange {
     }
 
     /// Removes everything that reveals the outcome.
-    pub fn conceal_outcome(&mut self) {
+    pub(crate) fn conceal_outcome(&mut self) {
         self.has_leaders = false;
         self.notes.retain(|note| !note.kind.is_protocol_outcome() && note.kind != NoteKind::Stall);
         self.notes.iter_mut().filter(|note| note.kind == NoteKind::Folded).for_each(|note| note.words.clear());
@@ -194,27 +199,27 @@ impl Exchange {
     }
 
     /// Fades exactly those messages for which `matters` returns `false`.
-    pub fn fade_all_except(&mut self, matters: impl Fn(u32) -> bool) {
+    pub(crate) fn fade_all_except(&mut self, matters: impl Fn(u32) -> bool) {
         self.arrows.iter_mut().for_each(|arrow| arrow.is_faded = arrow.id.is_some_and(|id| !matters(id)));
     }
 
-    pub fn has_result(&self, event: u32) -> bool {
+    pub(crate) fn has_result(&self, event: u32) -> bool {
         self.notes.iter().any(|note| (note.event, note.kind) == (event, NoteKind::Result))
     }
 
-    pub fn has_result_at(&self, node: NodeId) -> bool {
+    pub(crate) fn has_result_at(&self, node: NodeId) -> bool {
         self.notes.iter().any(|note| (note.lane, note.kind) == (node.index(), NoteKind::Result))
     }
 
-    pub fn has_clients(&self) -> bool {
+    pub(crate) fn has_clients(&self) -> bool {
         self.arrows.iter().any(|arrow| arrow.id.is_none())
     }
 
-    pub fn has_replies_to_clients(&self) -> bool {
+    pub(crate) fn has_replies_to_clients(&self) -> bool {
         self.arrows.iter().any(|arrow| arrow.to == self.clients)
     }
 
-    pub fn note(&mut self, event: u32, node: NodeId, kind: NoteKind, text: impl Into<String>) {
+    pub(crate) fn note(&mut self, event: u32, node: NodeId, kind: NoteKind, text: impl Into<String>) {
         self.notes.push(Note { event, lane: node.index(), kind, words: text.into() });
     }
 
@@ -293,11 +298,11 @@ impl Arrow {
     }
 
     /// Returns the event in which the message arrives or is stopped in flight, if any.
-    pub fn end_event(&self) -> Option<u32> {
+    pub(crate) fn end_event(&self) -> Option<u32> {
         self.arrival().or(self.stopped_by)
     }
 
-    pub fn arrival(&self) -> Option<u32> {
+    pub(super) fn arrival(&self) -> Option<u32> {
         if let End::Arrives(event) = self.end { Some(event) } else { None }
     }
 }

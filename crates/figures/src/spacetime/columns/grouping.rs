@@ -30,7 +30,7 @@ enum RoundKey {
 }
 
 #[derive(Default)]
-pub struct Round {
+pub(super) struct Round {
     /// The round's messages, as indices into `Source::messages`.
     pub messages: Vec<usize>,
     /// The rounds that respond to this one, with replies or with all-to-all votes.
@@ -40,7 +40,7 @@ pub struct Round {
     links: IndexSet<(NodeId, NodeId, Option<Twin>)>,
 }
 
-pub struct Grouping {
+pub(super) struct Grouping {
     /// The rounds, ordered by their first messages.
     pub rounds: Vec<Round>,
     /// The round of each message, by the index of the message.
@@ -48,7 +48,7 @@ pub struct Grouping {
 }
 
 impl Grouping {
-    pub fn of(source: &Source<'_>) -> Grouping {
+    pub(super) fn of(source: &Source<'_>) -> Grouping {
         let mut rounds: Vec<Round> = Vec::new();
         let mut round_of: Vec<usize> = Vec::new();
         let mut latest_by_key: IndexMap<RoundKey, usize> = IndexMap::new();

@@ -13,12 +13,12 @@ use std::ops::Range;
 
 /// The padding on each side of the text in a box, in pixels like all lengths here.
 const BOX_PADDING: f64 = 4.0;
-pub const MIN_ARROW_WIDTH: f64 = 40.0;
-pub const MARKER_WIDTH: f64 = 14.0;
+pub(crate) const MIN_ARROW_WIDTH: f64 = 40.0;
+pub(crate) const MARKER_WIDTH: f64 = 14.0;
 
 /// What happens at one point of a lane.
 #[derive(Debug, PartialEq)]
-pub enum StepKind {
+pub(super) enum StepKind {
     /// The arrows with these indices leave.
     Send(Vec<usize>),
     /// The arrow with this index arrives or is stopped by a fault.
@@ -27,7 +27,7 @@ pub enum StepKind {
 }
 
 #[derive(Debug)]
-pub struct Step {
+pub(super) struct Step {
     /// The first event of the step.
     pub event: u32,
     /// The last event of the step, which is later than `event` if the node waits for its disk, for example.
@@ -45,7 +45,7 @@ pub struct Step {
 }
 
 #[derive(Debug, Default)]
-pub struct Column {
+pub(super) struct Column {
     /// The round whose messages leave in this column, or `None` if the column was added for a note.
     pub round: Option<usize>,
     pub name: String,
@@ -71,7 +71,7 @@ pub(crate) struct Plan {
 
 impl Plan {
     /// Lays out `exchange`. `allow_two_lines` says whether the lanes are far enough apart for boxes with two lines.
-    pub fn of(exchange: Exchange, font: Font, allow_two_lines: bool) -> Plan {
+    pub(crate) fn of(exchange: Exchange, font: Font, allow_two_lines: bool) -> Plan {
         let steps = steps::build(&exchange, allow_two_lines);
         let send_steps = vec![0; exchange.arrows.len()];
         let mut plan = Plan { exchange, font, steps, columns: Vec::new(), send_steps };
@@ -81,18 +81,18 @@ impl Plan {
         plan
     }
 
-    pub fn columns(&self) -> usize {
+    pub(crate) fn columns(&self) -> usize {
         self.columns.len()
     }
 
     /// Returns the last event with a step that is no later than `event`, and the column of that step.
-    pub fn nearest(&self, event: u32) -> Option<(u32, usize)> {
+    pub(crate) fn nearest(&self, event: u32) -> Option<(u32, usize)> {
         let step = self.steps.iter().rfind(|step| step.event <= event).or(self.steps.first())?;
         Some((step.event, step.column))
     }
 
     /// Counts the late messages: those that are not faded and that end in a later column than they start in.
-    pub fn late_message_count(&self) -> usize {
+    pub(crate) fn late_message_count(&self) -> usize {
         let is_late = |step: &&Step| match step.kind {
             StepKind::Receive(arrow) => {
                 !self.exchange.arrows[arrow].is_faded && self.steps[self.send_steps[arrow]].column < step.column
@@ -103,7 +103,7 @@ impl Plan {
     }
 
     /// Returns the total number of column borders that late messages cross, except those held up by a partition or cut.
-    pub fn detours(&self) -> usize {
+    pub(crate) fn detours(&self) -> usize {
         let detour = |step: &Step| match step.kind {
             StepKind::Receive(index) => {
                 let arrow = &self.exchange.arrows[index];
@@ -116,17 +116,17 @@ impl Plan {
     }
 
     /// Returns the event with which a column begins.
-    pub fn first_event(&self, column: usize) -> Option<u32> {
+    pub(crate) fn first_event(&self, column: usize) -> Option<u32> {
         self.steps.iter().find(|step| step.column == column).map(|step| step.event)
     }
 
     /// Returns the minimum total width of `columns`.
-    pub fn width(&self, columns: Range<usize>) -> f64 {
+    pub(crate) fn width(&self, columns: Range<usize>) -> f64 {
         self.columns[columns].iter().map(|column| column.width).sum()
     }
 
     /// Returns the number of lines of the tallest heading among `columns`.
-    pub fn heading_lines(&self, columns: Range<usize>) -> usize {
+    pub(crate) fn heading_lines(&self, columns: Range<usize>) -> usize {
         self.columns[columns].iter().map(|column| 1 + column.details.len()).max().unwrap_or(0)
     }
 

@@ -23,7 +23,12 @@ pub(crate) struct Source<'a> {
 
 impl<'a> Source<'a> {
     /// Collects what happens in `events`. `world` must have executed all of them.
-    pub fn of(world: &'a World, transcript: &Transcript, milestones: &Milestones, events: Range<u32>) -> Source<'a> {
+    pub(crate) fn of(
+        world: &'a World,
+        transcript: &Transcript,
+        milestones: &Milestones,
+        events: Range<u32>,
+    ) -> Source<'a> {
         let mut messages: Vec<Message> = transcript.messages(world.trace(), events.clone()).collect();
         messages.iter_mut().for_each(|message| message.truncate_at(events.end));
         let mut marks = milestones.marks(events.clone()).to_vec();
@@ -34,7 +39,7 @@ impl<'a> Source<'a> {
     }
 
     /// Restricts the source to one node's point of view, given the events that are `known` to that node.
-    pub fn keep(&mut self, known: impl Fn(u32) -> bool) {
+    pub(crate) fn keep(&mut self, known: impl Fn(u32) -> bool) {
         self.messages.retain(|message| message.record.status == MessageStatus::Arrived && known(message.record.ended));
         // A node can see neither which twin of a Byzantine node sent a message, nor partitions.
         for message in &mut self.messages {
@@ -47,17 +52,17 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the index of the message with this `id`.
-    pub fn index_of(&self, id: u32) -> Option<usize> {
+    pub(crate) fn index_of(&self, id: u32) -> Option<usize> {
         self.messages.binary_search_by_key(&id, |message| message.id).ok()
     }
 
-    pub fn message(&self, id: u32) -> Option<&Message> {
+    pub(crate) fn message(&self, id: u32) -> Option<&Message> {
         self.index_of(id).map(|index| &self.messages[index])
     }
 
     /// Returns the index of the request that `reply` answers. A node's messages to itself are not stored, so for those
     /// it returns another message of the same broadcast.
-    pub fn request(&self, reply: &Message) -> Option<usize> {
+    pub(crate) fn request(&self, reply: &Message) -> Option<usize> {
         let (id, sent) = reply.answers?;
         let kind = self.world.trace().messages.get(id as usize)?.kind;
         self.index_of(id).or_else(|| {
@@ -66,7 +71,7 @@ impl<'a> Source<'a> {
     }
 
     /// Returns the id of the message from another node to which a node reacts in an event.
-    pub fn trigger(&self, event: u32) -> Option<u32> {
+    pub(crate) fn trigger(&self, event: u32) -> Option<u32> {
         let trace = self.world.trace();
         let event = trace.events.get(trace.trigger(event) as usize)?;
         (event.kind == EventKind::Arrive && event.peer != event.node).then_some(event.data)

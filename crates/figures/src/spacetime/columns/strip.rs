@@ -67,7 +67,7 @@ struct StripPainter<'a> {
 
 impl Plan {
     /// Draws `columns`, widening those with messages to fill the frame.
-    pub fn draw(&self, columns: Range<usize>, frame: &Frame<'_>) -> Strip {
+    pub(crate) fn draw(&self, columns: Range<usize>, frame: &Frame<'_>) -> Strip {
         let edges = self.column_edges(columns.clone(), frame);
         let mut painter = StripPainter { plan: self, frame, columns, edges, strip: Strip::default() };
         painter.draw_headings();

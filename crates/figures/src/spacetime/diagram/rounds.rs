@@ -42,7 +42,7 @@ struct CacheKey {
 }
 
 /// The layout of the latest rounds, which is valid while its key stays the same.
-pub struct CachedPlan {
+pub(crate) struct CachedPlan {
     key: CacheKey,
     plan: Plan,
     spans: Vec<Span>,

@@ -87,16 +87,16 @@ pub(crate) struct Episode {
 }
 
 impl Episode {
-    pub fn is_election(&self) -> bool {
+    pub(crate) fn is_election(&self) -> bool {
         matches!(self.topic, Topic::Election(_))
     }
 
     /// Returns the event in which its first message is caused.
-    pub fn first(&self) -> u32 {
+    pub(crate) fn first(&self) -> u32 {
         self.attempts[0].first
     }
 
-    pub fn messages(&self) -> impl Iterator<Item = u32> {
+    pub(crate) fn messages(&self) -> impl Iterator<Item = u32> {
         self.attempts.iter().flat_map(|attempt| &attempt.messages).copied()
     }
 

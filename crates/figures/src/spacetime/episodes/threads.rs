@@ -85,7 +85,7 @@ pub(super) struct Threads<'a> {
 }
 
 impl<'a> Threads<'a> {
-    pub fn of(source: &'a Source<'a>) -> Threads<'a> {
+    pub(super) fn of(source: &'a Source<'a>) -> Threads<'a> {
         let mut deliveries: IndexMap<Command, Vec<_>> = IndexMap::new();
         for action in &source.actions {
             let NodeActionKind::Delivery { commands, is_new: true } = &action.kind else { continue };
@@ -117,7 +117,7 @@ impl<'a> Threads<'a> {
     }
 
     /// Returns the victory with which an election ends.
-    pub fn victory(&self, election: usize) -> Option<Victory> {
+    pub(crate) fn victory(&self, election: usize) -> Option<Victory> {
         let prior_victories = self.elections[election].prior_victories;
         // Of several elections between two victories, all but the last were interrupted without a winner.
         let is_last = self.elections.get(election + 1).is_none_or(|next| next.prior_victories > prior_victories);
@@ -125,7 +125,7 @@ impl<'a> Threads<'a> {
     }
 
     /// Returns the first broadcast that the winner of an election sends as leader.
-    pub fn announcement(&self, victory: Victory) -> Vec<usize> {
+    pub(crate) fn announcement(&self, victory: Victory) -> Vec<usize> {
         let messages = &self.source.messages;
         let handler = self.source.world.trace().trigger(victory.event);
         let later = (messages.partition_point(|message| message.record.sent < handler)..messages.len())
@@ -139,7 +139,7 @@ impl<'a> Threads<'a> {
 
     /// Splits a thread into the messages to draw and the redundant ones, which are retransmitted or ignored by their
     /// receivers. A retransmission is drawn if it is the first to arrive, or if a drawn reply answers it.
-    pub fn without_repetitions(&self, key: &Key) -> (BTreeSet<usize>, Vec<usize>) {
+    pub(crate) fn without_repetitions(&self, key: &Key) -> (BTreeSet<usize>, Vec<usize>) {
         let mut kept = BTreeSet::new();
         let mut has_arrived: IndexMap<MessageIdentity<'_>, bool> = IndexMap::new();
         for &index in &self.all[key] {

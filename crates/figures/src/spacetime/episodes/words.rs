@@ -12,14 +12,14 @@ use consensus_views::protocols::{self, narration::Succession};
 use consensus_views::state::entry_status::EntryStatus;
 use indexmap::IndexSet;
 
-pub const VIOLATION: &str = "what led to the violation";
-pub const SCRIPT: &str = "the whole script";
+pub(crate) const VIOLATION: &str = "what led to the violation";
+pub(crate) const SCRIPT: &str = "the whole script";
 
 /// The number of items to which a long list is shortened.
 const MAX_LISTED: usize = 4;
 
 /// Names the episode in which nodes fetch what they have missed. `with_snapshot` are those that get a snapshot.
-pub fn catch_up(with_snapshot: NodeSet) -> String {
+pub(crate) fn catch_up(with_snapshot: NodeSet) -> String {
     match with_snapshot.len() {
         0 => "catching up".to_owned(),
         1 => format!("{} gets a snapshot", nodes(with_snapshot)),
@@ -38,7 +38,7 @@ fn named_epoch(world: &World, epoch: u64) -> String {
 }
 
 /// Names an attempt by its epoch or its command, as in "term 2" or "A3".
-pub fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
+pub(crate) fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
     match topic {
         Topic::Command(command) if epoch == 0 => payload::commands(world, &[command]),
         Topic::Command(command) => format!("{} in {}", payload::commands(world, &[command]), named_epoch(world, epoch)),
@@ -49,7 +49,7 @@ pub fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
 }
 
 /// Names an election. `victory` holds the winner and its epoch, if there is a winner.
-pub fn election(world: &World, victory: Option<(NodeId, u64)>) -> String {
+pub(crate) fn election(world: &World, victory: Option<(NodeId, u64)>) -> String {
     match victory {
         Some((node, epoch)) => format!("{node} {}", words::elected(world.scenario().protocol, epoch).as_str()),
         None if succession(world) == Succession::Views => "a view change without a new primary".to_owned(),
@@ -57,11 +57,11 @@ pub fn election(world: &World, victory: Option<(NodeId, u64)>) -> String {
     }
 }
 
-pub fn broadcast(world: &World, command: Command) -> String {
+pub(crate) fn broadcast(world: &World, command: Command) -> String {
     format!("the broadcast of {}", payload::commands(world, &[command]))
 }
 
-pub fn command(world: &World, command: Command, status: EntryStatus) -> String {
+pub(crate) fn command(world: &World, command: Command, status: EntryStatus) -> String {
     let state = match status {
         EntryStatus::Committed | EntryStatus::Known => "is committed",
         EntryStatus::Chosen => "is chosen, but not committed so far",
@@ -71,11 +71,11 @@ pub fn command(world: &World, command: Command, status: EntryStatus) -> String {
     format!("{} {state}", if command.is_noop() { name } else { quoted(name) })
 }
 
-pub fn epoch(world: &World, epoch: u64, commands: &[Command]) -> String {
+pub(crate) fn epoch(world: &World, epoch: u64, commands: &[Command]) -> String {
     format!("{}, with {}", named_epoch(world, epoch), payload::commands(world, commands))
 }
 
-pub fn decision(world: &World, decided: &[Command]) -> String {
+pub(crate) fn decision(world: &World, decided: &[Command]) -> String {
     match decided {
         [] => "no decision so far".to_owned(),
         [first, ..] => format!("the decision for {}", payload::commands(world, &[*first])),
@@ -83,7 +83,7 @@ pub fn decision(world: &World, decided: &[Command]) -> String {
 }
 
 /// Lists the first few items, and counts the others.
-pub fn short_list(items: &[String]) -> String {
+fn short_list(items: &[String]) -> String {
     match items.len().saturating_sub(MAX_LISTED) {
         0 | 1 => joined(items),
         more => format!("{} and {more} more", items[..MAX_LISTED].join(", ")),
@@ -91,12 +91,12 @@ pub fn short_list(items: &[String]) -> String {
 }
 
 /// Returns the label of the placeholder box for omitted messages.
-pub fn omitted(name: &str, more: usize) -> String {
+pub(crate) fn omitted(name: &str, more: usize) -> String {
     if more == 0 { format!("{name} …") } else { format!("{name}, {more} more …") }
 }
 
 /// Returns the caption for omitted attempts, each given by its name and the node that started it.
-pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], are_failed_elections: bool) -> String {
+pub(crate) fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], are_failed_elections: bool) -> String {
     let names_candidate =
         are_failed_elections && matches!(succession(world), Succession::Candidacies | Succession::Ballots);
     let name =
@@ -115,29 +115,29 @@ pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], are_failed_
     }
 }
 
-pub fn phase_left_out(kinds: &[String], messages: usize) -> String {
+pub(crate) fn phase_left_out(kinds: &[String], messages: usize) -> String {
     let kinds = joined(kinds);
     format!("Not drawn: {}.", count(messages, &format!("{kinds} message"), &format!("{kinds} messages")))
 }
 
-pub fn repetitions_left_out(world: &World, messages: usize) -> String {
+pub(crate) fn repetitions_left_out(world: &World, messages: usize) -> String {
     let reason = if crate::spacetime::tosses_coins(world) { "repeated or ignored" } else { "repeated" };
     format!("Not drawn: {}.", count(messages, &format!("{reason} message"), &format!("{reason} messages")))
 }
 
-pub fn results_left_out(results: &[String]) -> String {
+pub(crate) fn results_left_out(results: &[String]) -> String {
     format!("Not drawn: {}.", short_list(results))
 }
 
-pub fn deliveries_left_out(world: &World, commands: &[Command]) -> String {
+pub(crate) fn deliveries_left_out(world: &World, commands: &[Command]) -> String {
     let names = Vec::from_iter(commands.iter().map(|command| payload::commands(world, &[*command])));
     format!("Not drawn: deliveries of {}.", short_list(&names))
 }
 
-pub fn stall(reason: &str) -> String {
+pub(crate) fn stall(reason: &str) -> String {
     format!("The run stalls. {reason}")
 }
 
-pub fn later(events: &[String]) -> String {
+pub(crate) fn later(events: &[String]) -> String {
     format!("Later, {}.", short_list(events))
 }

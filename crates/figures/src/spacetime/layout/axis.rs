@@ -38,7 +38,7 @@ pub(crate) enum Axis<'a> {
 impl Axis<'_> {
     /// Returns the x coordinates of an event. On a non-linear axis, an event that is not drawn lies halfway between its
     /// drawn neighbours.
-    pub fn coordinates(&self, trace: &consensus_simulation::simulation::Trace, event: u32) -> EventCoordinates {
+    pub(crate) fn coordinates(&self, trace: &consensus_simulation::simulation::Trace, event: u32) -> EventCoordinates {
         let x = match *self {
             Axis::Time { origin, scale } => {
                 trace.events.get(event as usize).map_or(f64::INFINITY, |event| origin + event.at as f64 * scale)

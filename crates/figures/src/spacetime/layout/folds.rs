@@ -19,7 +19,7 @@ const MAX_LABEL_RATIO: f64 = 2.0;
 
 /// A message whose own label did not fit.
 #[derive(Clone, Copy)]
-pub struct Folded {
+pub(super) struct Folded {
     pub x: f64,
     pub kind: &'static str,
     pub rank: Rank,

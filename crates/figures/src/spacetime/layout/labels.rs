@@ -11,11 +11,11 @@ use consensus_views::text::Font;
 use indexmap::IndexMap;
 
 /// The maximum number of labels for the messages sent in one event. Above it, there is one label per message kind.
-pub const MAX_LABELS_PER_EVENT: usize = 3;
+pub(crate) const MAX_LABELS_PER_EVENT: usize = 3;
 
 /// The priority of a label when not all labels fit, from highest to lowest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rank {
+pub(super) enum Rank {
     /// A new leader, a violation, or a remark.
     Outcome,
     /// An election message, the winner's first message, a duplicate, or an emphasised message.
@@ -48,7 +48,7 @@ pub(crate) struct Label {
 
 impl Label {
     /// Returns the labels of a diagram, in the order in which they are placed.
-    pub fn all(content: &Content, protocol: &ProtocolInfo) -> Vec<Label> {
+    pub(crate) fn all(content: &Content, protocol: &ProtocolInfo) -> Vec<Label> {
         let mut labels = Label::for_marks(content, protocol);
         labels.extend(Label::for_messages(content));
         labels
@@ -108,7 +108,7 @@ impl Label {
     }
 
     /// Returns the label at the arrival of a message whose departure is not visible.
-    pub fn on_arrival(message: &Message) -> Label {
+    pub(crate) fn on_arrival(message: &Message) -> Label {
         let record = message.record;
         let sender = format!(" from {}", record.from);
         Label { on_arrival: true, ..Label::of(message, "", &sender, vec![(record.ended, record.to)]) }

@@ -65,11 +65,11 @@ impl Frame<'_> {
     }
 
     /// Returns the point at which `node` acts in an event.
-    pub fn at(&self, event: u32, node: NodeId) -> Point {
+    pub(crate) fn at(&self, event: u32, node: NodeId) -> Point {
         point(self.coordinates(event).acts, self.y(node))
     }
 
-    pub fn shows(&self, x: f64) -> bool {
+    pub(crate) fn shows(&self, x: f64) -> bool {
         (self.area.x..=self.area.right()).contains(&x)
     }
 

@@ -12,7 +12,7 @@ pub struct Space {
 }
 
 impl Space {
-    pub fn is_free(&self, area: Rect) -> bool {
+    pub(crate) fn is_free(&self, area: Rect) -> bool {
         !self.taken.iter().any(|other| other.meets(area))
     }
 

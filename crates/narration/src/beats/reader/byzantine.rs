@@ -13,7 +13,7 @@ use indexmap::IndexMap;
 
 /// What the Byzantine nodes have sent so far.
 #[derive(Clone, Default)]
-pub struct Equivocations {
+pub(crate) struct Equivocations {
     /// Whether the start of the equivocation already has an item, or happened before the reader started.
     pub has_begun: bool,
     /// The commands sent and their threads (causal chains), keyed by node, twin, epoch and log index.

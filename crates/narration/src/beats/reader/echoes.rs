@@ -17,7 +17,7 @@ type Proposal = (u64, u64, Command);
 
 /// The votes on one proposal.
 #[derive(Clone)]
-pub struct Poll {
+pub(crate) struct Poll {
     /// The chain of narrated events that began with the leader's proposal.
     pub thread: Thread,
     /// The senders of each kind of message.
@@ -26,7 +26,7 @@ pub struct Poll {
 
 /// The votes on all proposals so far.
 #[derive(Clone, Default)]
-pub struct Polls {
+pub(crate) struct Polls {
     by_proposal: IndexMap<Proposal, Poll>,
     /// The size of a quorum, once it is known.
     quorum: Option<usize>,

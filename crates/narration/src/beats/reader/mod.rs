@@ -86,7 +86,7 @@ impl Groups {
 
 /// Steps through a run, and collects the items of each event.
 #[derive(Clone)]
-pub struct Reader {
+pub(super) struct Reader {
     tracer: Tracer,
     /// The items that have not been taken yet.
     pub items: Vec<Item>,
@@ -105,7 +105,7 @@ pub struct Reader {
 
 impl Reader {
     /// Prepares to read the events that follow in `world`.
-    pub fn new(world: World) -> Reader {
+    pub(super) fn new(world: World) -> Reader {
         let equivocations =
             byzantine::Equivocations { has_begun: !world.byzantine_nodes().is_empty(), ..Default::default() };
         let results = results::Results { lagging: results::lagging(&world), ..Default::default() };
@@ -125,14 +125,14 @@ impl Reader {
     }
 
     /// Starts the narration here. Discards the items so far, but remembers the broadcasts that a crash interrupted.
-    pub fn begin_story(&mut self) {
+    pub(crate) fn begin_story(&mut self) {
         let notes = self.items.drain(..).flat_map(|item| item.notes);
         self.results.earlier_partial_broadcasts =
             notes.filter(|note| matches!(note, Note::PartialBroadcast { .. })).collect();
     }
 
     /// Returns the world after the last event that was read.
-    pub fn world(&self) -> &World {
+    pub(super) fn world(&self) -> &World {
         self.tracer.world()
     }
 
@@ -140,7 +140,7 @@ impl Reader {
     ///
     /// Items are narrated in the order in which they are added, so causes are read before their effects: first what
     /// reaches the node, then how the node changes, then what it sends and delivers, and last any violation.
-    pub fn read(&mut self) -> bool {
+    pub(super) fn read(&mut self) -> bool {
         if !self.tracer.goes_on() {
             return false;
         }
@@ -173,7 +173,7 @@ impl Reader {
     }
 
     /// Returns whether messages are scheduled deliberately, as by a script or the user, so that their order matters.
-    pub fn is_manually_scheduled(&self) -> bool {
+    pub(crate) fn is_manually_scheduled(&self) -> bool {
         self.world().network().manual() || self.world().scenario().network.scheduler != Scheduler::Random
     }
 
@@ -196,7 +196,7 @@ impl Reader {
         self.world().scenario().protocol
     }
 
-    pub fn narration(&self) -> &'static Narration {
+    pub(crate) fn narration(&self) -> &'static Narration {
         phrases::narration(self.protocol())
     }
 

@@ -22,7 +22,7 @@ const MAX_RETRIED_COMMANDS: usize = 3;
 
 /// The messages that have arrived.
 #[derive(Clone, Default)]
-pub struct Arrivals {
+pub(crate) struct Arrivals {
     /// The time of the latest arrival, keyed by receiver and sender.
     pub last_heard_us: IndexMap<(NodeId, NodeId), u64>,
     /// For single-value consensus, the messages keyed by receiver, kind and epoch, and then by sender.

@@ -32,7 +32,7 @@ const RECENT_ROUNDS: usize = 64;
 
 /// The state that is needed to recognise later results.
 #[derive(Clone, Default)]
-pub struct Results {
+pub(crate) struct Results {
     /// The rules that nodes have applied, with their operands.
     pub applied: IndexSet<(NodeId, &'static str, Vec<String>)>,
     /// The items that wait for the disk of their node, each with the number of writes that it waits for.
@@ -50,7 +50,7 @@ pub struct Results {
 }
 
 #[derive(Clone, Copy)]
-pub struct Election {
+pub(super) struct Election {
     /// The event whose handler won the election. That handler's messages announce the new leader.
     pub winning_event: u32,
     /// The group of the election's item.
@@ -58,13 +58,13 @@ pub struct Election {
 }
 
 #[derive(Clone, Copy)]
-pub struct Violation {
+pub(crate) struct Violation {
     event: u32,
     nodes_disagree: bool,
 }
 
 /// Returns the nodes that are behind the others.
-pub fn lagging(world: &World) -> NodeSet {
+pub(crate) fn lagging(world: &World) -> NodeSet {
     run::nodes(world)
         .filter(|node| world.application(*node).position + MAX_NORMAL_LAG < world.max_delivered_index())
         .collect()

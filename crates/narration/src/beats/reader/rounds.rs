@@ -25,7 +25,7 @@ use std::rc::Rc;
 
 /// What the messages of a round have in common.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub struct RoundKey {
+pub(crate) struct RoundKey {
     /// The kind and the number of their thread.
     pub thread: (ThreadKind, u32),
     pub kind: u8,
@@ -40,7 +40,7 @@ pub struct RoundKey {
 
 /// Lookup tables for the indices of rounds, and for the threads of commands.
 #[derive(Clone, Default)]
-pub struct Index {
+pub(crate) struct Index {
     pub by_key: IndexMap<RoundKey, usize>,
     /// The rounds of the messages in flight.
     pub by_message: IndexMap<u32, usize>,
@@ -56,7 +56,7 @@ pub struct Index {
 
 /// A round of messages.
 #[derive(Clone)]
-pub struct Round {
+pub(super) struct Round {
     pub thread: Thread,
     /// The role of the request in its protocol, such as campaigning or replicating commands.
     pub part: MessageRole,
@@ -100,7 +100,7 @@ pub struct Round {
 }
 
 impl Round {
-    pub fn responders(&self) -> NodeSet {
+    pub(crate) fn responders(&self) -> NodeSet {
         self.granted_by.union(self.rejected_by)
     }
 }

@@ -31,7 +31,7 @@ pub(super) enum Category {
 }
 
 /// A segment of the run, with the settings that affect its narration.
-pub struct Context<'a> {
+pub(crate) struct Context<'a> {
     pub problem: Problem,
     /// The name of the rule by which a node rejects a proposal because of a higher ballot.
     pub preemption: Option<&'static str>,

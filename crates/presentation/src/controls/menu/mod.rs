@@ -51,11 +51,11 @@ pub struct Choice {
 }
 
 impl Choice {
-    pub(crate) fn new(label: impl Into<String>, effect: Effect) -> Choice {
+    fn new(label: impl Into<String>, effect: Effect) -> Choice {
         Choice { label: label.into(), effect }
     }
 
-    pub(crate) fn act(label: impl Into<String>, verbs: impl IntoIterator<Item = Verb>) -> Choice {
+    fn act(label: impl Into<String>, verbs: impl IntoIterator<Item = Verb>) -> Choice {
         Choice::new(label, Effect::Act(verbs.into_iter().map(Action::Step).collect()))
     }
 

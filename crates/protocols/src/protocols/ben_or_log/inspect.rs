@@ -9,7 +9,6 @@ use crate::protocols::links::Retransmit;
 
 /// The status of one batch in the current epoch, as one node sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Standing {
     /// The node is still gathering batches. The flag says whether it has this one.
     Gathering(bool),

@@ -13,12 +13,12 @@ pub(super) const GATHER_STEPS: u32 = 3;
 pub(super) struct Batches(Arc<Vec<(NodeId, Arc<[Command]>)>>);
 
 impl Batches {
-    pub fn nodes(&self) -> NodeSet {
+    pub(super) fn nodes(&self) -> NodeSet {
         self.0.iter().map(|(node, _)| *node).collect()
     }
 
     /// Returns the commands in the batches of `nodes`, without duplicates.
-    pub fn commands(&self, nodes: NodeSet) -> Vec<Command> {
+    pub(super) fn commands(&self, nodes: NodeSet) -> Vec<Command> {
         let mut seen = BTreeSet::new();
         let batches = self.0.iter().filter(|(node, _)| nodes.contains(*node));
         let commands = batches.flat_map(|(_, batch)| batch.iter().copied());
@@ -26,13 +26,13 @@ impl Batches {
     }
 
     /// Creates a collection that holds only the batch of `node`.
-    pub fn single(node: NodeId, commands: BTreeSet<Command>) -> Batches {
+    pub(crate) fn single(node: NodeId, commands: BTreeSet<Command>) -> Batches {
         Batches(Arc::new(vec![(node, commands.into_iter().collect())]))
     }
 
     /// Adds the batches of `other` that are new. Sorts all batches by node if `sort` is set, and otherwise keeps the
     /// order of arrival.
-    pub fn merge(&mut self, other: &Batches, sort: bool) {
+    pub(crate) fn merge(&mut self, other: &Batches, sort: bool) {
         let known = self.nodes();
         if other.nodes().is_subset(known) {
             return;
@@ -48,7 +48,6 @@ impl Batches {
 /// The message that a node sends in one step of an epoch. Steps 1 to 3 gather batches. After them, each round of Ben-Or
 /// has two steps: the votes, and the proposals.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub struct Step {
     /// The epoch, from 1.
     pub epoch: u64,
@@ -80,7 +79,6 @@ impl Step {
 
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum Message {
     /// A step of the sender.
     Step(Step),

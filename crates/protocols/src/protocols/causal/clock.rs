@@ -14,7 +14,7 @@ pub struct Vector(Arc<[u64]>);
 
 impl Vector {
     /// Returns the vector of a cluster of `nodes` nodes before the first message.
-    pub fn zero(nodes: usize) -> Self {
+    pub(crate) fn zero(nodes: usize) -> Self {
         Vector(vec![0; nodes].into())
     }
 
@@ -33,7 +33,11 @@ impl Vector {
     ///
     /// Birman, Schiper and Stephenson 1991, CBCAST, rule 2: p_j delays the message of p_i until
     /// VT(m)\[k\] = VT(p_j)\[k\] + 1 for k = i, and VT(m)\[k\] ≤ VT(p_j)\[k\] for every other k.
-    pub fn waits_for<'a>(&'a self, sender: NodeId, receiver_clock: &'a Vector) -> impl Iterator<Item = NodeId> + 'a {
+    pub(crate) fn waits_for<'a>(
+        &'a self,
+        sender: NodeId,
+        receiver_clock: &'a Vector,
+    ) -> impl Iterator<Item = NodeId> + 'a {
         NodeId::all(self.0.len()).filter(move |&node| {
             let allowed = receiver_clock.of(node) + u64::from(node == sender);
             self.of(node) > allowed

@@ -10,7 +10,7 @@ pub enum Broken {
 }
 
 /// Every broken variant with its description.
-pub const VARIANTS: [Variant<Broken>; 2] = [
+pub(super) const VARIANTS: [Variant<Broken>; 2] = [
     Variant {
         broken: Broken::SenderEntryOnly,
         id: "sender-entry-only",

@@ -7,13 +7,13 @@ use crate::protocol::{ClientId, Command};
 /// increasing numbers, so a number that is not higher belongs to a repeated request. (The client table of
 /// Viewstamped Replication relies on this, too: Liskov and Cowling 2012, §4.1.)
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Clients {
+pub(crate) struct Clients {
     latest: PersistentMap<ClientId, u32>,
 }
 
 impl Clients {
     /// Returns whether the request, or a later one of its client, is recorded.
-    pub fn has(&self, command: &Command) -> bool {
+    pub(crate) fn has(&self, command: &Command) -> bool {
         self.latest.get(&command.client).is_some_and(|latest| command.serial <= *latest)
     }
 

@@ -55,7 +55,7 @@ pub enum Message<S, const RELAYS: bool> {
 
 impl<S, const RELAYS: bool> Message<S, RELAYS> {
     /// Wraps `envelope` in `Data` if `sender` is its origin, and in `Relay` otherwise.
-    pub fn carrying(sender: NodeId, link: u64, envelope: Envelope<S>) -> Self {
+    pub(crate) fn carrying(sender: NodeId, link: u64, envelope: Envelope<S>) -> Self {
         if envelope.origin == sender { Message::Data { link, envelope } } else { Message::Relay { link, envelope } }
     }
 }

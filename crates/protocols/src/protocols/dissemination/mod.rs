@@ -17,11 +17,11 @@ mod outlet;
 pub mod pseudocode;
 mod seen;
 
-pub use clients::Clients;
+pub(crate) use clients::Clients;
 pub use disk::{Append, Disk};
 pub use message::{Envelope, Message, Stamp};
 pub use outlet::Outlet;
-pub use seen::Seen;
+pub(crate) use seen::Seen;
 
 use super::links::{LinkConfig, Links, RETRANSMIT, RETRANSMIT_MS, Retransmit};
 use crate::protocol::{
@@ -36,7 +36,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 /// The description of a broadcast without total order, apart from its name and its promises.
-pub const BROADCAST: ProtocolInfo = ProtocolInfo {
+pub(crate) const BROADCAST: ProtocolInfo = ProtocolInfo {
     id: "",
     title: "",
     about: "",

@@ -4,19 +4,19 @@ use crate::persistent_map::PersistentMap;
 
 /// A set of numbers from 1: all numbers up to a watermark, and the few later ones that arrived early.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Seen {
+pub(crate) struct Seen {
     upto: u64,
     out_of_order: PersistentMap<u64>,
 }
 
 impl Seen {
     /// Returns the watermark: all numbers up to and including it are in the set.
-    pub fn upto(&self) -> u64 {
+    pub(crate) fn upto(&self) -> u64 {
         self.upto
     }
 
     /// Adds `number`. Returns whether it is new.
-    pub fn insert(&mut self, number: u64) -> bool {
+    pub(crate) fn insert(&mut self, number: u64) -> bool {
         if number <= self.upto {
             return false;
         }

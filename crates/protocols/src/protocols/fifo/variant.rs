@@ -9,7 +9,7 @@ pub enum Broken {
 }
 
 /// Every broken variant with its description.
-pub const VARIANTS: [Variant<Broken>; 1] = [Variant {
+pub(super) const VARIANTS: [Variant<Broken>; 1] = [Variant {
     broken: Broken::NoGapCheck,
     id: "no-gap-check",
     code: "F1",

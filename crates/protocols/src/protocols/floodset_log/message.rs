@@ -5,7 +5,6 @@ use crate::protocol::{Command, Contents, FieldValue, Fields, Message, MessageKin
 
 /// The set W of a node at the beginning of a round.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub struct Flood {
     /// The epoch, from 1.
     pub epoch: u32,

@@ -4,13 +4,13 @@ use crate::protocol::Variant;
 
 /// A deliberate bug: the rule that a broken variant leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Broken {
+pub(super) enum Broken {
     OneRoundLess,
     OrderOfArrival,
 }
 
 /// Every broken variant with its description.
-pub const VARIANTS: [Variant<Broken>; 2] = [
+pub(super) const VARIANTS: [Variant<Broken>; 2] = [
     Variant {
         broken: Broken::OneRoundLess,
         id: "one-round-less",

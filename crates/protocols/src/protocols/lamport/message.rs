@@ -5,7 +5,6 @@ use crate::protocol::{self, Command, Contents, Fields, MessageKind, NodeId, Purp
 
 /// A message. A node numbers its `Data` and `Ack` messages from 1, and stamps them with the `time` on its logical clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum Message {
     /// A broadcast message.
     Data { number: u64, time: u64, command: Command },

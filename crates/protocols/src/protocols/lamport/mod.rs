@@ -63,7 +63,6 @@ impl Stable for Disk {
 
 /// A message that waits for its delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Queued {
     /// The origin's logical clock when it broadcast the message.
     pub time: u64,

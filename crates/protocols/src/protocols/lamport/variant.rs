@@ -4,14 +4,14 @@ use crate::protocol::Variant;
 
 /// A deliberate bug: the rule that a broken variant leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Broken {
+pub(super) enum Broken {
     Silent,
     NoFifo,
     NoTieBreak,
 }
 
 /// Every broken variant with its description.
-pub const VARIANTS: [Variant<Broken>; 3] = [
+pub(super) const VARIANTS: [Variant<Broken>; 3] = [
     Variant {
         broken: Broken::Silent,
         id: "no-acknowledgements",

@@ -74,7 +74,7 @@ const SETTINGS: &[Setting] = &[
 ];
 
 /// The protocol's metadata: its name, model, properties, variants and settings.
-pub const INFO: &ProtocolInfo = &ProtocolInfo {
+pub(super) const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "multi-paxos",
     title: "Multi-Paxos",
     about: "Runs Paxos for every slot of a log. A leader performs the first phase once for all slots.",

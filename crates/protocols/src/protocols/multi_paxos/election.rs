@@ -152,7 +152,7 @@ impl MultiPaxos {
     }
 
     /// Abandons the node's ballot, redirects any queued commands to `leader`, and restarts the election timer.
-    pub(super) fn become_follower(&mut self, config: &Config, leader: Option<NodeId>, ctx: &mut Context<Self>) {
+    fn become_follower(&mut self, config: &Config, leader: Option<NodeId>, ctx: &mut Context<Self>) {
         if let Phase::Leading(leadership) = std::mem::replace(&mut self.phase, Phase::Following) {
             ctx.observe(Fact::StepsDown);
             ctx.cancel_timer(MultiPaxosTimer::Heartbeat);

@@ -10,7 +10,7 @@ pub const QUEUE: usize = 1024;
 
 /// The state of a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Leadership {
+pub(super) struct Leadership {
     /// The ballot, which is used for all slots.
     pub ballot: Ballot,
     /// The nodes that have accepted each open slot, starting with the first slot that is not known to be chosen. The
@@ -26,7 +26,7 @@ pub struct Leadership {
 
 impl Leadership {
     /// Creates the state of a new leader.
-    pub fn new(ballot: Ballot) -> Self {
+    pub(super) fn new(ballot: Ballot) -> Self {
         Leadership { ballot, acceptors: Vec::new(), resend_up_to: 0, heard: NodeSet::default(), queue: Vec::new() }
     }
 }

@@ -54,7 +54,7 @@ impl Log {
     }
 
     /// Replaces the slots that `snapshot` includes. Later slots stay, because slots do not depend on each other.
-    pub fn compact(&mut self, snapshot: SnapshotRef) {
+    pub(crate) fn compact(&mut self, snapshot: SnapshotRef) {
         let included = snapshot.position.saturating_sub(self.base()) as usize;
         self.slots = self.slots.from(included).copied().collect();
         self.snapshot = Some(snapshot);

@@ -49,17 +49,17 @@ impl Config {
     ///
     /// The range doubles with every round of ballots, up to `backoff_max_ms`. Only competing proposers raise the round,
     /// so it is a measure of contention that is the same on every node and survives restarts.
-    pub fn active_wait(&self, ballot: Ballot) -> (u64, u64) {
+    pub(crate) fn active_wait(&self, ballot: Ballot) -> (u64, u64) {
         self.retry.wait(self.owners.round(ballot).saturating_sub(1))
     }
 
     /// Returns the timeout range of a node that defers to another proposer: [`Config::active_wait`], doubled once more.
-    pub fn standby_wait(&self, ballot: Ballot) -> (u64, u64) {
+    pub(crate) fn standby_wait(&self, ballot: Ballot) -> (u64, u64) {
         self.retry.wait(self.owners.round(ballot).max(1))
     }
 
     /// Returns the timeout range at the maximum back-off.
-    pub fn longest_wait(&self) -> (u64, u64) {
+    pub(crate) fn longest_wait(&self) -> (u64, u64) {
         self.retry.wait(u64::MAX)
     }
 }

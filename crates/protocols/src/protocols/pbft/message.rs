@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 /// The two rounds in which the replicas vote on a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum Phase {
     /// Ensures that no other command can be prepared for the sequence number in this view.
     Prepare,
@@ -18,7 +17,6 @@ pub enum Phase {
 /// The state that a replica sends in its `VIEW-CHANGE`. In the paper, each item comes with the signed votes that prove
 /// it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub struct Report {
     /// The executed commands, each with its view.
     pub executed: Vec<(u64, Command)>,
@@ -31,7 +29,6 @@ pub(super) type Reports = Arc<[(NodeId, Arc<Report>)]>;
 
 /// A message between replicas.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum Message {
     /// A replica forwards a client's command.
     Request { command: Command },

@@ -67,7 +67,6 @@ impl Config {
 
 /// The timers of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[non_exhaustive]
 pub enum Timer {
     /// A backup has waited too long for a command or for a new view.
     View,

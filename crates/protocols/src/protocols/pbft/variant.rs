@@ -4,7 +4,7 @@ use crate::protocol::Variant;
 
 /// A deliberate bug: the rule that a broken variant leaves out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Broken {
+pub(super) enum Broken {
     QuorumOfTwoF,
     MajorityQuorum,
     NoCommitRound,
@@ -12,7 +12,7 @@ pub enum Broken {
 }
 
 /// Every broken variant with its description.
-pub const VARIANTS: [Variant<Broken>; 4] = [
+pub(super) const VARIANTS: [Variant<Broken>; 4] = [
     Variant {
         broken: Broken::QuorumOfTwoF,
         id: "quorum-of-2f",

@@ -79,7 +79,7 @@ const SETTINGS: &[Setting] = &[
     growing_timeouts::SETTING,
 ];
 
-pub const INFO: &ProtocolInfo = &ProtocolInfo {
+pub(super) const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "raft",
     title: "Raft",
     about: "A majority elects a leader for each term. The leader orders the clients' commands and replicates its log.",

@@ -85,7 +85,7 @@ impl Log {
     }
 
     /// Returns the indices of the entries in `from..=to` that change the membership.
-    pub fn changes_within(&self, from: Index, to: Index) -> impl Iterator<Item = Index> {
+    pub(crate) fn changes_within(&self, from: Index, to: Index) -> impl Iterator<Item = Index> {
         self.changes.iter().map(|(index, _)| *index).filter(move |index| (from..=to).contains(index))
     }
 
@@ -155,7 +155,7 @@ impl Log {
     }
 
     /// Returns the members to pass to [`Log::compact`] for a snapshot at `index`, or `None` if they have never changed.
-    pub fn members_to_keep(&self, initial: NodeSet, index: Index) -> Option<NodeSet> {
+    pub(crate) fn members_to_keep(&self, initial: NodeSet, index: Index) -> Option<NodeSet> {
         let changed = self.base_members.is_some() || self.changes.first().is_some_and(|(first, _)| *first <= index);
         changed.then(|| self.members(initial, index))
     }

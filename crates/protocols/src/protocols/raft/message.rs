@@ -42,7 +42,7 @@ impl Entries {
     }
 
     /// Returns the entries without the first `skip`.
-    pub fn without_first(self, skip: usize) -> Self {
+    pub(crate) fn without_first(self, skip: usize) -> Self {
         if skip == 0 {
             return self;
         }

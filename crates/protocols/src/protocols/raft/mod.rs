@@ -101,7 +101,7 @@ impl Timer for RaftTimer {
 
 /// The three roles of §5.1, and a fourth for PreVote.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Role {
+pub(crate) enum Role {
     /// Answers leaders and candidates.
     Follower,
     /// Asks whether it could win an election.

@@ -49,7 +49,7 @@ pub struct Progress {
 }
 
 /// The number of heartbeats without progress after which the leader regards entries as lost.
-pub const LOSS_TIMEOUT_HEARTBEATS: u8 = 2;
+pub(crate) const LOSS_TIMEOUT_HEARTBEATS: u8 = 2;
 
 impl Leadership {
     /// Creates the state of a new leader whose log ends at `last`. It assumes at first that every follower has that log (§5.3).
@@ -76,7 +76,7 @@ impl Leadership {
 
     /// Returns the highest index that a majority of `members` has. The leader, if it is a member, has all entries up to
     /// `last`.
-    pub fn majority_match(&self, me: NodeId, last: Index, members: NodeSet) -> Index {
+    pub(crate) fn majority_match(&self, me: NodeId, last: Index, members: NodeSet) -> Index {
         let matched = |node: NodeId| if node == me { last } else { self.peers[node.index()].match_index };
         reached_by_majority(members.iter().map(matched))
     }
@@ -84,7 +84,7 @@ impl Leadership {
 
 impl Progress {
     /// Records that the follower's log matches the leader's up to `index`. Returns whether `match_index` advanced.
-    pub fn matched(&mut self, index: Index) -> bool {
+    pub(crate) fn matched(&mut self, index: Index) -> bool {
         self.silent = 0;
         if self.probing && index + 1 >= self.next_index {
             // The logs match: from now on, further entries can be sent before the answers arrive.
@@ -104,7 +104,7 @@ impl Progress {
     }
 
     /// Starts again from `next`, with one AppendEntries at a time.
-    pub fn probe_from(&mut self, next: Index) {
+    pub(crate) fn probe_from(&mut self, next: Index) {
         self.probing = true;
         self.next_index = next;
         self.in_flight.clear();
@@ -112,7 +112,7 @@ impl Progress {
     }
 
     /// Records the only pending message of a probe. It brings the follower up to `end`.
-    pub fn probe_carries(&mut self, end: Index) {
+    pub(crate) fn probe_carries(&mut self, end: Index) {
         self.in_flight.clear();
         self.in_flight.push_back(end);
     }

@@ -9,7 +9,7 @@ pub enum Broken {
 }
 
 /// Every broken variant with its description.
-pub const VARIANTS: [Variant<Broken>; 1] = [Variant {
+pub(super) const VARIANTS: [Variant<Broken>; 1] = [Variant {
     broken: Broken::NoRelay,
     id: "no-relay",
     code: "E1",

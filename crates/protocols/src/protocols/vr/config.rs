@@ -44,7 +44,7 @@ const SETTINGS: &[Setting] = &[
 ];
 
 /// The protocol's metadata: its name, model, properties, variants and settings.
-pub const INFO: &ProtocolInfo = &ProtocolInfo {
+pub(super) const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "vr",
     title: "Viewstamped Replication",
     about: "A primary, determined by the view number, orders the clients' requests. The log is kept in memory only.",
@@ -84,12 +84,12 @@ impl Config {
     /// Returns whether the view-number is written to the disk before DOVIEWCHANGE is sent.
     ///
     /// [`Broken::OneExchange`] omits the write too, because with it a single exchange of messages would be safe (§8.2).
-    pub fn keeps_view_number(&self) -> bool {
+    pub(crate) fn keeps_view_number(&self) -> bool {
         !matches!(self.broken, Some(Broken::AsPublished | Broken::OneExchange))
     }
 
     /// Returns whether a replica that learns of a later view enters it before it has the log of that view (§5.2).
-    pub fn goes_ahead(&self) -> bool {
+    pub(crate) fn goes_ahead(&self) -> bool {
         matches!(self.broken, Some(Broken::AsPublished | Broken::TruncateOnGetState))
     }
 

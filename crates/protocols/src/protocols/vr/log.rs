@@ -31,7 +31,7 @@ pub struct Log {
 
 impl Log {
     /// Returns the op-number of the last entry, or 0 if the log is empty.
-    pub fn op_number(&self) -> OpNumber {
+    pub(crate) fn op_number(&self) -> OpNumber {
         self.entries.len() as OpNumber
     }
 
@@ -41,13 +41,13 @@ impl Log {
     }
 
     /// Returns the request-number and the op-number of the client's most recent request.
-    pub fn most_recent(&self, client: ClientId) -> Option<(u32, OpNumber)> {
+    pub(crate) fn most_recent(&self, client: ClientId) -> Option<(u32, OpNumber)> {
         let (&(found_client, request_number), &op_number) = self.clients.before(&(client, u32::MAX))?;
         (found_client == client).then_some((request_number, op_number))
     }
 
     /// Returns the highest client id below `client` that has a request in the log, and its most recent request-number.
-    pub fn last_client_before(&self, client: ClientId) -> Option<(ClientId, u32)> {
+    pub(crate) fn last_client_before(&self, client: ClientId) -> Option<(ClientId, u32)> {
         self.clients.before(&(client, 0)).map(|(key, _)| *key)
     }
 
@@ -59,7 +59,7 @@ impl Log {
     }
 
     /// Removes everything after `last`.
-    pub fn truncate(&mut self, last: OpNumber) {
+    pub(crate) fn truncate(&mut self, last: OpNumber) {
         for op_number in last + 1..=self.op_number() {
             let Some(entry) = self.get(op_number) else { break };
             let key = (entry.command.client, entry.command.serial);
@@ -77,7 +77,7 @@ impl Log {
 
     /// Returns the last op-number up to which this log agrees with `other`, whose first entry has op-number
     /// `after + 1`.
-    pub fn common(&self, after: OpNumber, other: &[Entry]) -> OpNumber {
+    pub(crate) fn common(&self, after: OpNumber, other: &[Entry]) -> OpNumber {
         let numbered = other.iter().zip(after + 1..);
         let matching = numbered.take_while(|(entry, op_number)| self.get(*op_number) == Some(entry));
         after + matching.count() as OpNumber

@@ -93,7 +93,7 @@ pub use log::{Entries, Entry, Log};
 pub use message::{Report, VrMessage};
 pub use recovery::Answer;
 pub use stable::Disk;
-pub use transfer::Transfer;
+pub(crate) use transfer::Transfer;
 pub use variant::{Broken, VARIANTS};
 pub use view_change::Change;
 

@@ -6,7 +6,7 @@ use crate::protocol::{Context, NodeId};
 
 /// A state transfer that this replica has requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Transfer {
+pub(crate) struct Transfer {
     /// The view whose log is requested.
     pub v: ViewNumber,
     /// An op-number that the log of that view is known to have reached.

@@ -18,7 +18,7 @@ pub struct Link {
 
 /// One end of a channel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Channel {
+pub(crate) struct Channel {
     /// The number of the next message to receive.
     next_in: u32,
     /// The number of the next message to send.
@@ -27,7 +27,7 @@ pub struct Channel {
 
 /// How the sequence number of a received message compares with the expected one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fit {
+pub(crate) enum Fit {
     /// The message is the expected one.
     Next,
     /// The message has been received before.
@@ -38,7 +38,7 @@ pub enum Fit {
 
 impl Channel {
     /// Checks the sequence number of a received message, and advances the channel if it is the expected one.
-    pub fn take(&mut self, number: u32) -> Fit {
+    pub(crate) fn take(&mut self, number: u32) -> Fit {
         match number {
             number if number < self.next_in => Fit::Old,
             number if number > self.next_in => Fit::Gap,
@@ -50,7 +50,7 @@ impl Channel {
     }
 
     /// Allocates the sequence number for the next outgoing message.
-    pub fn give(&mut self) -> u32 {
+    pub(crate) fn give(&mut self) -> u32 {
         self.next_out += 1;
         self.next_out - 1
     }

@@ -56,7 +56,7 @@ const SETTINGS: &[Setting] = &[
 ];
 
 /// The protocol's metadata: its name, model, properties, variants and settings.
-pub const INFO: &ProtocolInfo = &ProtocolInfo {
+pub(super) const INFO: &ProtocolInfo = &ProtocolInfo {
     id: "zab",
     title: "Zab",
     about: "A primary brings the histories of its followers up to date and then broadcasts state changes in order.",
@@ -100,7 +100,7 @@ impl Config {
     }
 
     /// Returns the size of a quorum, which is a majority.
-    pub fn quorum(&self) -> usize {
+    pub(crate) fn quorum(&self) -> usize {
         crate::protocol::majority(usize::from(self.nodes))
     }
 }

@@ -16,7 +16,7 @@ use std::cmp::Reverse;
 
 /// How often a node that hears a quorum repeats its vote for another node before it starts a new round. For the
 /// candidate, this many repeats in failed rounds make one lost election.
-pub(super) const MAX_VOTE_REPEATS: u32 = 8;
+const MAX_VOTE_REPEATS: u32 = 8;
 
 /// Whether the node has already waited `finalize_ms` for a better vote.
 #[derive(Clone, Copy, PartialEq, Eq)]

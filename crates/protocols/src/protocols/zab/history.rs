@@ -63,17 +63,17 @@ impl History {
     }
 
     /// Returns the zxid of the last transaction (the paper's f.zxid), or ⟨0,0⟩ if the history is empty.
-    pub fn last_zxid(&self) -> Zxid {
+    pub(crate) fn last_zxid(&self) -> Zxid {
         self.zxid(self.last())
     }
 
     /// Returns the last index whose zxid is at most `zxid`. Zxids ascend along a history.
-    pub fn last_index_up_to(&self, zxid: Zxid) -> Index {
+    pub(crate) fn last_index_up_to(&self, zxid: Zxid) -> Index {
         self.txns.partition_point(|txn| txn.zxid <= zxid) as Index
     }
 
     /// Returns the last index up to which the history agrees with `txns`.
-    pub fn common(&self, txns: &[Txn]) -> Index {
+    pub(crate) fn common(&self, txns: &[Txn]) -> Index {
         self.txns.iter().zip(txns).take_while(|(ours, theirs)| ours == theirs).count() as Index
     }
 

@@ -74,7 +74,7 @@
 //! - There are no observers, and requests are not forwarded: a node that does not lead sends the client to the leader.
 
 mod broadcast;
-pub mod channel;
+pub(crate) mod channel;
 mod config;
 mod discovery;
 mod election;

@@ -41,13 +41,13 @@ pub(super) struct Evidence {
 
 impl Evidence {
     /// Returns whether the timeout can expire before a round trip has ended.
-    pub fn has_too_short_timeout(&self, world: &World) -> bool {
+    pub(crate) fn has_too_short_timeout(&self, world: &World) -> bool {
         let timeout_us = self.timeout.map(|timeout| timeout.in_force_us(world).0);
         timeout_us.zip(self.round_trip_us).is_some_and(|(timeout, round_trip)| timeout < round_trip)
     }
 
     /// Evaluates `forecast`, the unchanged continuation of `world`.
-    pub fn of(world: &World, forecast: &mut Trial) -> Evidence {
+    pub(super) fn of(world: &World, forecast: &mut Trial) -> Evidence {
         let Measurements { arrivals, expiries } = forecast.world.take_measurements();
         let elections = forecast.world.leaderships().len() - world.leaderships().len();
         let last_leader = newest_leader(&forecast.world).map(|(_, leader)| leader);
@@ -71,7 +71,7 @@ impl Evidence {
     }
 
     /// Keeps the `earlier` figures that differ by less than a quarter, so that the text stays steady.
-    pub fn keep_similar(&mut self, earlier: &Evidence) {
+    pub(crate) fn keep_similar(&mut self, earlier: &Evidence) {
         for (new, old) in [(&mut self.round_trip_us, earlier.round_trip_us), (&mut self.latency_us, earlier.latency_us)]
         {
             if new.zip(old).is_some_and(|(new, old)| new.abs_diff(old) < old / 4) {
@@ -129,7 +129,7 @@ impl Timeout {
     }
 
     /// Returns the median node's present range, because a timeout can grow long after the experiment.
-    pub fn in_force_us(self, world: &World) -> (u64, u64) {
+    pub(crate) fn in_force_us(self, world: &World) -> (u64, u64) {
         let ranges = world.running().iter().filter_map(|node| world.last_timer_range_us(node, self.timer));
         let Some(present) = median_range(ranges.collect()) else { return self.measured_us };
         // One timer can alternate between several settings. The measured one keeps the text steady.
@@ -188,7 +188,7 @@ pub(super) enum Elections {
 
 impl Elections {
     /// Returns the outcome so far, or `None` if it is too early to tell or a leader is in office.
-    pub fn of(world: &World) -> Option<Elections> {
+    pub(super) fn of(world: &World) -> Option<Elections> {
         let since = world.last_new_delivery_at();
         let changed_at = since.max(world.faults_changed_at());
         let elects =

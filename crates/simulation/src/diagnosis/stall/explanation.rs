@@ -20,7 +20,6 @@ use consensus_protocols::protocol::{Problem, TimingModel};
 
 /// The description of a stall, in four parts. A part that does not apply is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Explanation {
     /// What has stalled.
     pub title: String,

@@ -40,7 +40,7 @@ pub(super) enum Fault {
 
 impl Fault {
     /// Returns the faults that are in effect, those of the network first.
-    pub fn active(world: &World) -> Vec<Fault> {
+    pub(crate) fn active(world: &World) -> Vec<Fault> {
         let network = world.network();
         let config = network.config();
         let nodes = || NodeId::all(world.scenario().nodes.into());
@@ -66,7 +66,7 @@ impl Fault {
     }
 
     /// Returns the actions with which a user ends the fault. There are none if that takes a new run.
-    pub fn actions(&self, world: &World) -> Vec<Action> {
+    pub(super) fn actions(&self, world: &World) -> Vec<Action> {
         let verb = match *self {
             Fault::Adversary => Verb::StopAdversary,
             Fault::Lateness => return Vec::from_iter(world.step_to_usual_delays().map(Action::Step)),
@@ -86,7 +86,7 @@ impl Fault {
     }
 
     /// Removes this fault, and no other, from a copy of the run. Fails if the protocol rejects the longer timeouts.
-    pub fn remove(&self, copy: &mut World) -> Result<(), SettingsError> {
+    pub(crate) fn remove(&self, copy: &mut World) -> Result<(), SettingsError> {
         match self {
             Fault::Loss => copy.remove_loss(),
             Fault::Lateness => copy.remove_lateness(),
@@ -99,13 +99,13 @@ impl Fault {
     }
 
     /// Returns the time of the last step that has caused this fault, in µs, or `None` if no step has.
-    pub fn began_at(&self, world: &World) -> Option<u64> {
+    pub(crate) fn began_at(&self, world: &World) -> Option<u64> {
         let is_cause = |verb: &Verb| self.is_caused_by(verb);
         let causes = world.attempts().filter(|attempt| attempt.resolved.as_ref().is_some_and(is_cause));
         causes.map(|attempt| attempt.at_us).max()
     }
 
-    pub fn is_caused_by(&self, verb: &Verb) -> bool {
+    pub(crate) fn is_caused_by(&self, verb: &Verb) -> bool {
         match (self, verb) {
             (Fault::Adversary, Verb::StartAdversary)
             | (Fault::Lateness, Verb::Destabilize(_))
@@ -119,7 +119,7 @@ impl Fault {
         }
     }
 
-    pub fn node(&self) -> Option<NodeId> {
+    pub(super) fn node(&self) -> Option<NodeId> {
         match *self {
             Fault::SlowNode(node)
             | Fault::SlowLink(node, _)
@@ -131,7 +131,7 @@ impl Fault {
     }
 
     /// Returns whether the fault concerns the time that messages take.
-    pub fn is_delay(&self) -> bool {
+    pub(crate) fn is_delay(&self) -> bool {
         matches!(
             self,
             Fault::Lateness
@@ -143,7 +143,7 @@ impl Fault {
         )
     }
 
-    pub fn is_timeout(&self) -> bool {
+    pub(crate) fn is_timeout(&self) -> bool {
         matches!(self, Fault::ShortTimeouts(_))
     }
 }

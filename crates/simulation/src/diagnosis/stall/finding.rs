@@ -43,7 +43,7 @@ pub(super) struct Finding {
 
 impl Finding {
     /// Experiments on `world`. `earlier` is the last finding under the same faults.
-    pub async fn of(world: World, earlier: Option<Rc<Finding>>) -> Finding {
+    pub(super) async fn of(world: World, earlier: Option<Rc<Finding>>) -> Finding {
         let now = world.now();
         let age_us = now.saturating_sub(world.faults_changed_at());
         let mut finding = Finding {
@@ -161,34 +161,34 @@ impl Finding {
     }
 
     /// Returns the time of the next commit, unless it has happened by `world`.
-    pub fn next_commit_at(&self, world: &World) -> Option<u64> {
+    pub(crate) fn next_commit_at(&self, world: &World) -> Option<u64> {
         let (at, _) = self.next_commit?;
         (world.new_deliveries() == self.commits).then_some(at)
     }
 
     /// Returns whether the copy has committed a few commands, and then stalled.
-    pub fn is_almost_stalled(&self) -> bool {
+    pub(crate) fn is_almost_stalled(&self) -> bool {
         self.progress == Progress::Slow && self.evidence.latency_us.is_none()
     }
 
     /// Returns whether commands commit only now and then, or each takes longer than any run should.
-    pub fn is_very_slow(&self) -> bool {
+    pub(crate) fn is_very_slow(&self) -> bool {
         self.progress == Progress::Slow && self.evidence.latency_us.is_none_or(|us| us > MAX_UNEXPLAINED_US)
     }
 
-    pub fn is_long_wait(&self) -> bool {
+    pub(crate) fn is_long_wait(&self) -> bool {
         self.next_commit.is_some_and(|(_, is_long_wait)| is_long_wait)
     }
 
     /// Returns whether the experiments still describe `world`, a later state under the same faults.
-    pub fn is_current(&self, world: &World) -> bool {
+    pub(crate) fn is_current(&self, world: &World) -> bool {
         let has_committed = world.new_deliveries() > self.commits;
         let is_overtaken = has_committed && (self.progress == Progress::Stalled || is_overdue(world));
         world.now() < self.expires_at && !is_overtaken
     }
 
     /// Returns whether there is anything to explain. An ordinary change of leader needs no explanation.
-    pub fn is_notable(&self, world: &World) -> bool {
+    pub(crate) fn is_notable(&self, world: &World) -> bool {
         // Without a fault to name, what the proposers do says more about a single decision.
         let is_decision = world.scenario().protocol.problem == Problem::Consensus;
         if is_decision && self.blamed.iter().all(Fault::is_timeout) && world.timing_breaches().is_empty() {
@@ -206,7 +206,7 @@ impl Finding {
     }
 
     /// Returns the category of the first blamed fault.
-    pub fn root_cause(&self, world: &World) -> RootCause {
+    pub(crate) fn root_cause(&self, world: &World) -> RootCause {
         let blamed = &self.blamed;
         let other = |kind| RootCause::Diagnosed(Diagnosis::pending(kind, String::new(), world.running()));
         let lacks_honest_quorum = world.byzantine_liveness_caveat().is_some();

@@ -36,7 +36,7 @@ fn available_without_leader(world: &World) -> Option<NodeSet> {
 ///
 /// Primaries take turns in the order of their ids. If n0 led view 0, and n0 and n1 are down, then view 1 must time out
 /// before n2 takes over in view 2.
-pub fn unavailable_primaries(world: &World) -> Option<RootCause> {
+pub(crate) fn unavailable_primaries(world: &World) -> Option<RootCause> {
     if world.scenario().protocol.model().leadership != LeaderModel::Rotating {
         return None;
     }
@@ -68,7 +68,7 @@ fn view_of_quorum(world: &World) -> Option<u64> {
 ///
 /// For example, the leader n0 can send but not receive. It commits nothing, but its followers never time out, and the
 /// remaining nodes are too few to elect another leader.
-pub fn old_leader(world: &World) -> Option<RootCause> {
+pub(crate) fn old_leader(world: &World) -> Option<RootCause> {
     // In an all-to-all protocol, backups time out on pending commands, so heartbeats do not prevent a view change.
     if world.network().is_fully_connected() || world.scenario().protocol.model().all_to_all {
         return None;
@@ -102,7 +102,7 @@ fn follows(world: &World, node: NodeId, leader: NodeId) -> bool {
 
 /// Detects that no available node can win an election, because each needs the vote of a node with a more up-to-date log
 /// (Ongaro and Ousterhout 2014, §5.4.1).
-pub fn outdated_candidates(world: &World) -> Option<RootCause> {
+pub(crate) fn outdated_candidates(world: &World) -> Option<RootCause> {
     if !world.scenario().protocol.model().restricts_elections {
         return None;
     }

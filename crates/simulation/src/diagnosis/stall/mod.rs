@@ -43,7 +43,6 @@ const MAX_UNEXPLAINED_US: u64 = 3_000_000;
 
 /// What becomes of a run if nothing changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Progress {
     /// It commits nothing, provably or for as long as it was tried.
     Stalled,
@@ -57,7 +56,6 @@ pub enum Progress {
 
 /// Why a run is stalled, slow or taking long to recover.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stall {
     pub progress: Progress,
     /// The fault or setting that is mainly responsible.
@@ -165,7 +163,7 @@ fn with_remedy(mut diagnosis: Diagnosis, repairs: &[Repair]) -> Diagnosis {
 
 /// Returns the diagnosis to print in a report. A run that is slightly slow, or recovers, needs a long standstill.
 /// `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
-pub fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
+pub(crate) fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
     let is_user_program = world.scenario().protocol.source().is_some();
     if is_user_program || (diagnosis.is_none() && world.clients().waiting_since().is_none()) {
         return diagnosis;

@@ -11,7 +11,6 @@ use std::sync::Arc;
 
 /// The removal of one or more faults. If it has neither actions nor a replay, the user has to edit the scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Repair {
     pub(super) faults: Vec<Fault>,
     /// The interventions that repair the present run. It is empty if they would not be enough.
@@ -21,7 +20,6 @@ pub struct Repair {
 
 /// A new run with the same faults at the same times, but with other timeouts or rounds, or without loss.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Replay {
     /// The new run, which opens at the time of the experiment.
     pub scenario: Arc<Scenario>,

@@ -8,7 +8,6 @@ use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Why a run stalls or is slow.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RootCause {
     /// Progress is impossible without an intervention, such as restarting a node.
     Blocked(Diagnosis),
@@ -39,7 +38,6 @@ pub enum RootCause {
 
 /// The consecutive views that cannot begin, in a protocol whose nodes take turns as the primary.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct UnavailablePrimaries {
     /// The first of these views.
     pub first_view: u64,

@@ -38,13 +38,13 @@ pub(super) struct Search<'a> {
 }
 
 impl Search<'_> {
-    pub fn new(world: &World, goal: Goal, budget: Budget) -> Search<'_> {
+    pub(super) fn new(world: &World, goal: Goal, budget: Budget) -> Search<'_> {
         Search { world, fork: world.fork(), goal, budget, undoes_since: None }
     }
 
     /// Returns the smallest repairs, followed by longer and growing timeouts if they are enough by themselves.
     /// `likely` is tried first.
-    pub async fn repairs(&mut self, likely: &[Verb], longer_timeouts: Option<Settings>) -> Vec<Repair> {
+    pub(crate) async fn repairs(&mut self, likely: &[Verb], longer_timeouts: Option<Settings>) -> Vec<Repair> {
         let mut faults = Fault::active(self.world);
         let is_likely =
             |fault: &&Fault| matches!(&fault.actions(self.world)[..], [Action::Step(verb)] if likely.contains(verb));
@@ -106,7 +106,7 @@ impl Search<'_> {
     }
 
     /// Returns the fewest `suspects` without which the run would have reached the goal. They began after `since`, in µs.
-    pub async fn triggers(mut self, suspects: Vec<Fault>, since: u64) -> Vec<Fault> {
+    pub(crate) async fn triggers(mut self, suspects: Vec<Fault>, since: u64) -> Vec<Fault> {
         if suspects.is_empty() {
             return Vec::new();
         }

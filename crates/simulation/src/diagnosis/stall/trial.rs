@@ -45,12 +45,12 @@ pub(super) struct Budget {
 }
 
 impl Budget {
-    pub fn is_exhausted(&self) -> bool {
+    pub(crate) fn is_exhausted(&self) -> bool {
         self.spent >= TOTAL_EVENTS
     }
 
     /// Counts one event, and yields at the end of a slice.
-    pub async fn spend(&mut self) {
+    async fn spend(&mut self) {
         self.spent += 1;
         let mut must_yield = self.spent.is_multiple_of(SLICE_EVENTS);
         poll_fn(|_| if std::mem::take(&mut must_yield) { Poll::Pending } else { Poll::Ready(()) }).await;
@@ -64,7 +64,7 @@ pub(super) struct Rerun {
 
 impl Rerun {
     /// Starts a run whose faults follow `roles`.
-    pub fn new(scenario: Arc<Scenario>, roles: &FaultRoles) -> Option<Rerun> {
+    pub(super) fn new(scenario: Arc<Scenario>, roles: &FaultRoles) -> Option<Rerun> {
         let options = Options { trace: false, properties: false };
         let mut world = World::new(scenario, Arc::default(), options).ok()?;
         world.follow_roles(roles);
@@ -72,7 +72,12 @@ impl Rerun {
     }
 
     /// Executes the events up to the time `until`, or until `is_done`. Returns `None` if there are too many.
-    pub async fn advance(&mut self, budget: &mut Budget, until: u64, is_done: impl Fn(&World) -> bool) -> Option<()> {
+    pub(super) async fn advance(
+        &mut self,
+        budget: &mut Budget,
+        until: u64,
+        is_done: impl Fn(&World) -> bool,
+    ) -> Option<()> {
         let world = &mut self.world;
         while !is_done(world) && world.next_at().is_some_and(|at| at <= until) && world.step() {
             if world.events() > MAX_REPLAYED_EVENTS {
@@ -109,7 +114,7 @@ pub(super) struct Trial {
 
 impl Trial {
     /// Continues `world`, a [fork](World::fork), until its speed is known or it has committed nothing for `horizon_us`.
-    pub async fn run(world: World, horizon_us: u64, budget: &mut Budget) -> Trial {
+    pub(super) async fn run(world: World, horizon_us: u64, budget: &mut Budget) -> Trial {
         let mut trial =
             Trial { world, end: TrialEnd::Silent, first_commit_at: None, asked_at: None, sample_from: 0, probe: None };
         trial.end = trial.advance(horizon_us, budget).await;
@@ -186,19 +191,19 @@ impl Trial {
     }
 
     /// Returns the median latency of a command, if commands kept committing.
-    pub fn latency_us(&self) -> Option<u64> {
+    pub(crate) fn latency_us(&self) -> Option<u64> {
         if self.keeps_committing() { median(self.latencies().collect()) } else { None }
     }
 
     /// Returns whether the median latency describes all sampled commands, including those that still wait.
-    pub fn has_even_latency(&self) -> bool {
+    pub(crate) fn has_even_latency(&self) -> bool {
         let Some(median_us) = self.latency_us() else { return false };
         let max_us = MAX_LATENCY_SPREAD * median_us;
         let wait_us = self.world.clients().waiting_since().map_or(0, |since| self.world.now() - since);
         wait_us <= max_us && self.latencies().all(|us| (median_us / MAX_LATENCY_SPREAD..=max_us).contains(&us))
     }
 
-    pub fn keeps_committing(&self) -> bool {
+    pub(crate) fn keeps_committing(&self) -> bool {
         match self.end {
             TrialEnd::Complete => true,
             TrialEnd::Silent => false,
@@ -207,7 +212,7 @@ impl Trial {
     }
 
     /// Returns how long a client waited for the first commit.
-    pub fn wait_us(&self) -> u64 {
+    pub(crate) fn wait_us(&self) -> u64 {
         let until = self.first_commit_at.unwrap_or(self.world.now());
         self.asked_at.map_or(0, |asked_at| until.saturating_sub(asked_at))
     }

@@ -130,7 +130,7 @@ pub(super) enum End {
 }
 
 impl End {
-    pub fn position(self) -> Option<u32> {
+    pub(super) fn position(self) -> Option<u32> {
         match self {
             End::Ok(position) | End::Fail(position) => Some(position),
             End::Open => None,

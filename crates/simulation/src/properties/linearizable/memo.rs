@@ -29,7 +29,7 @@ pub(super) struct Memo {
 }
 
 impl Memo {
-    pub fn new() -> Self {
+    pub(super) fn new() -> Self {
         Self::with_max_words(MAX_WORDS)
     }
 
@@ -40,7 +40,7 @@ impl Memo {
     /// Returns whether a visited configuration subsumes this one, and otherwise inserts it. A configuration subsumes
     /// another if it has the same key and has spent no more open calls, because it can reach everything that the other
     /// can.
-    pub fn seen(&mut self, key: &[u32], spent: &[u32]) -> bool {
+    pub(crate) fn seen(&mut self, key: &[u32], spent: &[u32]) -> bool {
         let hash = hash_key(key);
         let mut offset = self.buckets[self.bucket(hash)];
         while offset != NO_ENTRY {

@@ -33,7 +33,7 @@ const RESERVED_POSITIONS: u32 = 2;
 
 /// The result of checking a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub(crate) enum Answer {
     /// The history of its object is linearizable.
     Explained,
     /// No order explains the response to the operation with this id.
@@ -44,7 +44,7 @@ pub enum Answer {
 
 /// The search over all objects: each register, and the length of the log.
 #[derive(Clone, Debug, Default)]
-pub struct OnlineSearch {
+pub(crate) struct OnlineSearch {
     objects: PersistentMap<ObjectKey, Object>,
     /// The sequence number of the latest invocation or response.
     position: u32,
@@ -53,7 +53,7 @@ pub struct OnlineSearch {
 
 impl OnlineSearch {
     /// Records the invocation of operation `id`.
-    pub fn invoked(&mut self, id: u32, operation: Operation) {
+    pub(crate) fn invoked(&mut self, id: u32, operation: Operation) {
         self.position += 1;
         let (object, _) = self.objects.entry(object_key(operation), Object::default());
         let member =
@@ -66,7 +66,7 @@ impl OnlineSearch {
     }
 
     /// Records the response to operation `id`, and checks that its object is still linearizable.
-    pub fn returned(&mut self, id: u32, operation: Operation, reply: Reply) -> Answer {
+    pub(crate) fn returned(&mut self, id: u32, operation: Operation, reply: Reply) -> Answer {
         self.position += 1;
         let Some(object) = self.objects.get_mut(&object_key(operation)) else { return Answer::Explained };
         let Some(member) = object.pending.remove(&id) else { return Answer::Explained };

@@ -41,12 +41,12 @@ pub(super) struct RegisterHistory<'a> {
 
 impl RegisterHistory<'_> {
     /// Returns the operations as input for a search, with those in the sorted list `relaxed` relaxed.
-    pub fn calls(&self, relaxed: &[u32]) -> Vec<Call> {
+    pub(super) fn calls(&self, relaxed: &[u32]) -> Vec<Call> {
         self.calls_from(self.history.initial, relaxed)
     }
 
     /// Returns the calls on a register that starts with `initial`.
-    pub fn calls_from(&self, initial: ValueId, relaxed: &[u32]) -> Vec<Call> {
+    fn calls_from(&self, initial: ValueId, relaxed: &[u32]) -> Vec<Call> {
         let mut calls = Vec::with_capacity(self.operation_ids.len() + 1);
         if initial != NULL {
             calls.push(Call { id: INITIAL_WRITE, invoked: 0, returned: Some(1), action: Action::Write(initial) });
@@ -69,17 +69,22 @@ impl RegisterHistory<'_> {
     }
 
     /// Returns the first stale read that can be detected without a search.
-    pub fn stale_read(&self) -> Option<StaleRead> {
+    pub(crate) fn stale_read(&self) -> Option<StaleRead> {
         stale::find_first(&self.calls(&[]), &self.history.values)
     }
 
     /// Searches for a linearization as if the outcomes of `relaxed` were unknown.
-    pub fn search(&self, relaxed: &[u32], budget: &mut ExplanationBudget) -> SearchResult {
+    pub(super) fn search(&self, relaxed: &[u32], budget: &mut ExplanationBudget) -> SearchResult {
         self.search_from(self.history.initial, relaxed, budget)
     }
 
     /// Searches as [`RegisterHistory::search`] does, on a register that starts with `initial`.
-    pub fn search_from(&self, initial: ValueId, relaxed: &[u32], budget: &mut ExplanationBudget) -> SearchResult {
+    pub(crate) fn search_from(
+        &self,
+        initial: ValueId,
+        relaxed: &[u32],
+        budget: &mut ExplanationBudget,
+    ) -> SearchResult {
         let calls = self.calls_from(initial, relaxed);
         budget.remaining = budget.remaining.saturating_sub(SETUP_STEPS_PER_CALL * calls.len() as u64);
         if let Some(stale) = stale::find_first(&calls, &self.history.values) {
@@ -93,17 +98,17 @@ impl RegisterHistory<'_> {
     }
 
     /// Returns whether there is certainly no linearization if the outcomes of `relaxed` are unknown.
-    pub fn conflicts(&self, relaxed: &[u32], budget: &mut ExplanationBudget) -> bool {
+    pub(crate) fn conflicts(&self, relaxed: &[u32], budget: &mut ExplanationBudget) -> bool {
         matches!(self.search(relaxed, budget), SearchResult::NotLinearizable { .. })
     }
 
     /// Returns whether an operation is known to have failed.
-    pub fn has_failed(&self, id: u32) -> bool {
+    pub(crate) fn has_failed(&self, id: u32) -> bool {
         matches!(self.history.operations[id as usize].end, End::Fail(position) if position <= self.until)
     }
 
     /// Returns the position at which an operation completes, unless it is still pending.
-    pub fn ends_at(&self, id: u32) -> Option<u32> {
+    pub(crate) fn ends_at(&self, id: u32) -> Option<u32> {
         self.history.operations[id as usize].end.position().filter(|position| *position <= self.until)
     }
 
@@ -111,7 +116,7 @@ impl RegisterHistory<'_> {
     ///
     /// The history must be linearizable before position `from`. Binary search works because every prefix of a
     /// linearizable history is linearizable. It tries `hint` first, which is nearly always right.
-    pub fn shortest_prefix(&self, from: u32, hint: u32, budget: &mut ExplanationBudget) -> Completion {
+    pub(crate) fn shortest_prefix(&self, from: u32, hint: u32, budget: &mut ExplanationBudget) -> Completion {
         let completions = self.completions_from(from);
         let mut low = 0;
         let mut high = completions.len() - 1;
@@ -150,7 +155,7 @@ impl RegisterHistory<'_> {
 
     /// Returns the *core* of the conflict: a set of operations, including `last`, whose outcomes alone rule out a
     /// linearization. To minimise the set, relaxes ever smaller chunks of operations as long as the conflict remains.
-    pub fn core(&self, last: u32, stale: Option<StaleRead>, budget: &mut ExplanationBudget) -> Vec<u32> {
+    pub(crate) fn core(&self, last: u32, stale: Option<StaleRead>, budget: &mut ExplanationBudget) -> Vec<u32> {
         let known = self.operation_ids.iter().copied().filter(|&id| id != last && self.ends_at(id).is_some());
         // A stale read stays stale whatever the outcomes of the operations that it does not involve.
         let (mut kept, mut relaxed): (Vec<u32>, Vec<u32>) =

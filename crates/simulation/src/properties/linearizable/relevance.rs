@@ -37,7 +37,7 @@ pub(super) struct Relevance {
 impl Relevance {
     /// Computes the relevance of `states` states from the calls that returned (with their positions) and the open ones.
     /// Returns `None` if strings are appended.
-    pub fn new(
+    pub(super) fn new(
         states: usize,
         returned: impl Iterator<Item = (u32, Transition)>,
         open: impl Iterator<Item = Transition> + Clone,
@@ -99,12 +99,12 @@ impl Relevance {
     }
 
     /// Returns `state`, or [`UNSEEN`] if no call from `horizon` on distinguishes the two.
-    pub fn state(&self, state: StateId, horizon: u32) -> StateId {
+    pub(super) fn state(&self, state: StateId, horizon: u32) -> StateId {
         if self.last_seen[state as usize] < horizon { UNSEEN } else { state }
     }
 
     /// Returns the last horizon at which an open call has the role [`Role::Specific`].
-    pub fn matters_until(&self, action: Transition) -> u32 {
+    pub(crate) fn matters_until(&self, action: Transition) -> u32 {
         match action {
             Transition::Write(new) => self.last_seen[new as usize],
             Transition::Cas { old, new, .. } => self.last_seen[new as usize].max(self.last_failed_cas[old as usize]),
@@ -114,12 +114,12 @@ impl Relevance {
     }
 
     /// Returns whether a failed `cas` may remain, which could need a write with the role [`Role::Overwrite`].
-    pub fn needs_overwrites(&self, horizon: u32) -> bool {
+    pub(crate) fn needs_overwrites(&self, horizon: u32) -> bool {
         self.last_failed_cas_overall >= horizon
     }
 
     /// Returns the role of an open call at `horizon`.
-    pub fn role(&self, action: Transition, horizon: u32) -> Role {
+    pub(super) fn role(&self, action: Transition, horizon: u32) -> Role {
         match action {
             _ if self.matters_until(action) >= horizon => Role::Specific,
             Transition::Write(_) if self.needs_overwrites(horizon) => Role::Overwrite,
@@ -143,7 +143,7 @@ impl ClassesByRange {
     const MAX_ENTRIES: usize = 4 << 20;
 
     /// Indexes classes by the first and the last position at which each matters. No horizon is beyond `end`.
-    pub fn new(spans: &[RangeInclusive<u32>], end: u32) -> Self {
+    pub(super) fn new(spans: &[RangeInclusive<u32>], end: u32) -> Self {
         let class_count = spans.len().max(1);
         let max_ranges = (Self::MAX_ENTRIES / class_count).max(1) as u32;
         // Use no more ranges than classes, because most positions may belong to other registers.
@@ -162,7 +162,7 @@ impl ClassesByRange {
     }
 
     /// Returns the classes that can matter at `horizon`, in ascending order.
-    pub fn at(&self, horizon: u32) -> &[u32] {
+    pub(super) fn at(&self, horizon: u32) -> &[u32] {
         &self.classes[(horizon / self.range_length) as usize]
     }
 }

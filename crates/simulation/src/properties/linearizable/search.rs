@@ -134,7 +134,7 @@ const WORDS_PER_STEP: u64 = 8;
 impl RegisterSearch {
     /// Searches for about `budget` steps and subtracts the steps taken. A step takes about ten nanoseconds. An
     /// inconclusive search resumes on the next call.
-    pub fn run(&mut self, budget: &mut u64) -> SearchResult {
+    pub(super) fn run(&mut self, budget: &mut u64) -> SearchResult {
         let mut stack = std::mem::take(&mut self.stack);
         let found = loop {
             if self.first_remaining() == self.sentinel() {
@@ -160,7 +160,7 @@ impl RegisterSearch {
     }
 
     /// Returns the position up to which the search has found a linearization.
-    pub fn deepest(&self) -> u32 {
+    pub(crate) fn deepest(&self) -> u32 {
         self.deepest
     }
 

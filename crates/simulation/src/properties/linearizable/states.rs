@@ -67,7 +67,7 @@ pub(super) struct States {
 
 impl States {
     /// Creates the states that `actions` distinguish. Their value ids index into `values`.
-    pub fn new(values: Arc<Vec<Datum>>, actions: impl Iterator<Item = Action> + Clone) -> Self {
+    pub(super) fn new(values: Arc<Vec<Datum>>, actions: impl Iterator<Item = Action> + Clone) -> Self {
         let mut states = States {
             values: values.clone(),
             states: vec![State::Null, State::UnseenText, State::Unseen],
@@ -112,7 +112,7 @@ impl States {
     }
 
     /// Converts an action on values into a transition between states.
-    pub fn translate(&mut self, action: Action) -> Transition {
+    pub(crate) fn translate(&mut self, action: Action) -> Transition {
         match action {
             Action::Read(value) => Transition::Read(self.state_of(value)),
             Action::ReadBlank(value) => Transition::ReadBlank(self.state_of(value)),
@@ -125,7 +125,7 @@ impl States {
     }
 
     /// Returns the state after `action`, or `None` if the action is impossible in `state`.
-    pub fn apply(&mut self, action: Transition, state: StateId) -> Option<StateId> {
+    pub(super) fn apply(&mut self, action: Transition, state: StateId) -> Option<StateId> {
         match action {
             Transition::Read(value) => (value == state).then_some(state),
             Transition::ReadBlank(value) => (value == state || state == INITIAL).then_some(state),
@@ -166,17 +166,17 @@ impl States {
     }
 
     /// Returns the number of states so far.
-    pub fn len(&self) -> usize {
+    pub(super) fn len(&self) -> usize {
         self.states.len()
     }
 
     /// Returns whether a string can be appended in `state`.
-    pub fn allows_append(&self, state: StateId) -> bool {
+    pub(crate) fn allows_append(&self, state: StateId) -> bool {
         matches!(self.states[state as usize], State::Null | State::UnseenText | State::Prefix { .. })
     }
 
     /// Returns whether appends can lead from `state` to `goal`, a seen state.
-    pub fn may_grow_into(&self, state: StateId, goal: StateId) -> bool {
+    pub(crate) fn may_grow_into(&self, state: StateId, goal: StateId) -> bool {
         match (self.states[state as usize], self.states[goal as usize]) {
             _ if state == goal => true,
             (State::Null, State::Prefix { .. }) => true,

@@ -16,7 +16,7 @@ pub(super) struct Time {
 impl Time {
     /// Parses a number, a date and time such as `2026-10-05T09:14:02.5+02:00`, or a time of day such as `09:14:02.5`.
     /// The default time zone is UTC.
-    pub fn parse(json: &Json) -> Option<Time> {
+    pub(super) fn parse(json: &Json) -> Option<Time> {
         match json {
             Json::Number(number) => Time::from_number(number),
             Json::String(text) => Time::parse_clock(text).or_else(|| Time::from_number(&text.parse::<Number>().ok()?)),
@@ -25,7 +25,7 @@ impl Time {
     }
 
     /// Returns the first date or time of day in `text`, such as the prefix of a line in a log.
-    pub fn find(text: &str) -> Option<&str> {
+    pub(super) fn find(text: &str) -> Option<&str> {
         let is_in_time = |character: char| character.is_ascii_digit() || "-/:.,+TZ".contains(character);
         let end_of = |start: usize| text[start..].find(|next| !is_in_time(next)).map_or(text.len(), |end| start + end);
         text.match_indices(|character: char| character.is_ascii_digit()).take(MAX_DIGITS_SEARCHED).find_map(

@@ -21,7 +21,7 @@ const BALLOT_PROPERTIES: NameSet =
 
 /// The monitor of a protocol with ballots.
 #[derive(Clone, Debug)]
-pub struct BallotMonitor {
+pub(crate) struct BallotMonitor {
     history: Ballots,
     /// The protocol's word for ballot.
     ballot_word: &'static str,
@@ -31,7 +31,7 @@ pub struct BallotMonitor {
 
 impl BallotMonitor {
     /// Creates the monitor of `nodes` nodes; `None` if the protocol promises none of these properties.
-    pub fn new(info: &ProtocolInfo, nodes: usize) -> Option<Self> {
+    pub(super) fn new(info: &ProtocolInfo, nodes: usize) -> Option<Self> {
         if !NameSet::promised(info).any(BALLOT_PROPERTIES) {
             return None;
         }
@@ -43,7 +43,7 @@ impl BallotMonitor {
     }
 
     /// Adds proposals, acceptances and promises to `snapshot`.
-    pub fn add_to(&self, snapshot: &mut HistorySnapshot) {
+    pub(crate) fn add_to(&self, snapshot: &mut HistorySnapshot) {
         let proposed = self.history.proposed.iter();
         snapshot.proposed =
             proposed.map(|(&(position, ballot), &(command, node))| (position, ballot, node, command)).collect();
@@ -54,7 +54,7 @@ impl BallotMonitor {
     }
 
     /// Records and checks a promise, proposal or acceptance that `node` reports.
-    pub fn on_fact(&mut self, findings: &mut Findings, node: NodeId, fact: Fact) {
+    pub(crate) fn on_fact(&mut self, findings: &mut Findings, node: NodeId, fact: Fact) {
         match fact {
             Fact::Epoch { epoch } => self.on_promise(findings, node, epoch),
             Fact::Proposes { position, ballot, command } => {
@@ -75,7 +75,7 @@ impl BallotMonitor {
     }
 
     /// Handles a restart. A node that has lost its disk is released from its promises.
-    pub fn on_restart(&mut self, node: NodeId, disk_lost: bool) {
+    pub(crate) fn on_restart(&mut self, node: NodeId, disk_lost: bool) {
         if disk_lost {
             self.history.lose_disk(node);
         }

@@ -15,19 +15,19 @@ use consensus_protocols::protocol::{Command, NodeId};
 
 /// The monitor of a broadcast protocol.
 #[derive(Clone, Debug)]
-pub struct BroadcastMonitor {
+pub(crate) struct BroadcastMonitor {
     history: Broadcasts,
     eventual: EventualDelivery,
 }
 
 impl BroadcastMonitor {
     /// Creates a monitor for `nodes` nodes. `supports_recovery` says whether a crashed node may rejoin.
-    pub fn new(nodes: usize, supports_recovery: bool) -> Self {
+    pub(super) fn new(nodes: usize, supports_recovery: bool) -> Self {
         BroadcastMonitor { history: Broadcasts::new(nodes), eventual: EventualDelivery::new(nodes, supports_recovery) }
     }
 
     /// Records that a client asks `node` to broadcast `command`. A repeated request does not create a new message.
-    pub fn on_request(&mut self, findings: &Findings, node: NodeId, command: Command) {
+    pub(super) fn on_request(&mut self, findings: &Findings, node: NodeId, command: Command) {
         if let Some(message) = self.history.broadcast(findings.now.at, node, command) {
             if findings.is_checking(Name::CausalOrder) {
                 self.history.causal_pasts.broadcast(&message);
@@ -39,7 +39,7 @@ impl BroadcastMonitor {
     }
 
     /// Checks and records the delivery of `command` at `node`.
-    pub fn on_delivery(&mut self, findings: &mut Findings, node: NodeId, command: Command) {
+    pub(crate) fn on_delivery(&mut self, findings: &mut Findings, node: NodeId, command: Command) {
         let message = self.history.message(command);
         if no_creation::is_violated(command, message.as_ref()) {
             let why = say!("{} delivered {}, which no node had broadcast", node, command);
@@ -106,23 +106,23 @@ impl BroadcastMonitor {
     }
 
     /// Records that `node` has crashed.
-    pub fn on_crash(&mut self, node: NodeId) {
+    pub(crate) fn on_crash(&mut self, node: NodeId) {
         self.eventual.on_crash(node);
     }
 
     /// Records that `node` has resumed after a pause.
-    pub fn on_resume(&mut self, moment: &Moment, node: NodeId) {
+    pub(crate) fn on_resume(&mut self, moment: &Moment, node: NodeId) {
         self.eventual.on_resume(moment, node);
     }
 
     /// Records that `node` has restarted, which clears its deliveries.
-    pub fn on_restart(&mut self, moment: &Moment, node: NodeId) {
+    pub(crate) fn on_restart(&mut self, moment: &Moment, node: NodeId) {
         self.history.restart(node);
         self.eventual.on_restart(moment, node);
     }
 
     /// Checks the liveness properties.
-    pub fn check_liveness(&mut self, findings: &mut Findings, conditions: &Conditions<'_>) {
+    pub(crate) fn check_liveness(&mut self, findings: &mut Findings, conditions: &Conditions<'_>) {
         if findings.is_checking_any(NameSet::of(&[Name::Validity, Name::Agreement])) {
             self.eventual.check_liveness(findings, &self.history, conditions);
         }

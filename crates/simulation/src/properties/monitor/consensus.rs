@@ -13,7 +13,7 @@ use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 
 /// The monitor of a protocol that decides one value.
 #[derive(Clone, Debug)]
-pub struct ConsensusMonitor {
+pub(crate) struct ConsensusMonitor {
     history: Decisions,
     /// When a client first asked each node to propose, in µs.
     requested_at: Vec<Option<u64>>,
@@ -23,7 +23,7 @@ pub struct ConsensusMonitor {
 
 impl ConsensusMonitor {
     /// Creates the monitor of `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(super) fn new(nodes: usize) -> Self {
         ConsensusMonitor {
             history: Decisions::new(nodes),
             requested_at: vec![None; nodes],
@@ -32,24 +32,24 @@ impl ConsensusMonitor {
     }
 
     /// Records that a client asks `node` to propose `command`.
-    pub fn on_request(&mut self, moment: &Moment, node: NodeId, command: Command) {
+    pub(super) fn on_request(&mut self, moment: &Moment, node: NodeId, command: Command) {
         self.history.propose(command.value);
         self.requested_at[node.index()].get_or_insert(moment.at);
     }
 
     /// Records that `node` has resumed after a pause.
-    pub fn on_resume(&mut self, moment: &Moment, node: NodeId) {
+    pub(crate) fn on_resume(&mut self, moment: &Moment, node: NodeId) {
         self.active_since[node.index()] = moment.at;
     }
 
     /// Records that `node` has restarted.
-    pub fn on_restart(&mut self, moment: &Moment, node: NodeId) {
+    pub(crate) fn on_restart(&mut self, moment: &Moment, node: NodeId) {
         self.history.restart(node);
         self.on_resume(moment, node);
     }
 
     /// Records that `node` decides `command`, and checks the safety properties.
-    pub fn on_delivery(&mut self, findings: &mut Findings, node: NodeId, command: Command) {
+    pub(crate) fn on_delivery(&mut self, findings: &mut Findings, node: NodeId, command: Command) {
         if findings.is_checking(Name::Validity) && validity::is_violated(&self.history, command) {
             let why = say!("{} decided {}, which no node had proposed", node, command);
             findings.report(Name::Validity, why);
@@ -72,7 +72,7 @@ impl ConsensusMonitor {
     }
 
     /// Checks Termination: every node that is up and connected must decide once one of them has something to propose.
-    pub fn check_liveness(&self, findings: &mut Findings, conditions: &Conditions<'_>) {
+    pub(crate) fn check_liveness(&self, findings: &mut Findings, conditions: &Conditions<'_>) {
         let nodes = NodeId::all(self.requested_at.len());
         let undecided: NodeSet = nodes.filter(|node| self.history.decision(*node).is_none()).collect();
         let proposed_at = self.earliest_request(conditions.must_deliver);

@@ -29,7 +29,7 @@ struct MissingDelivery<'a> {
 
 /// What every node still has to deliver.
 #[derive(Clone, Debug)]
-pub struct EventualDelivery {
+pub(crate) struct EventualDelivery {
     supports_recovery: bool,
     faulty: NodeSet,
     /// The nodes that have restarted, and have begun a new list of deliveries.
@@ -47,7 +47,7 @@ pub struct EventualDelivery {
 
 impl EventualDelivery {
     /// Creates the state for `nodes` nodes. `supports_recovery` says whether a crashed node may rejoin.
-    pub fn new(nodes: usize, supports_recovery: bool) -> Self {
+    pub(super) fn new(nodes: usize, supports_recovery: bool) -> Self {
         EventualDelivery {
             supports_recovery,
             faulty: NodeSet::default(),
@@ -60,24 +60,24 @@ impl EventualDelivery {
     }
 
     /// Records that some node has delivered `message`.
-    pub fn on_delivery(&mut self, message: &BroadcastMessage) {
+    pub(crate) fn on_delivery(&mut self, message: &BroadcastMessage) {
         if !self.validity_requires(message.sender, message.is_presumed_lost()) {
             self.orphans.insert(message.id, ());
         }
     }
 
     /// Marks `node` as faulty.
-    pub fn on_crash(&mut self, node: NodeId) {
+    pub(crate) fn on_crash(&mut self, node: NodeId) {
         self.faulty.insert(node);
     }
 
     /// Records that `node` has resumed after a pause.
-    pub fn on_resume(&mut self, moment: &Moment, node: NodeId) {
+    pub(crate) fn on_resume(&mut self, moment: &Moment, node: NodeId) {
         self.active_since[node.index()] = moment.at;
     }
 
     /// Records a restart. The node counts as correct again if the protocol supports recovery.
-    pub fn on_restart(&mut self, moment: &Moment, node: NodeId) {
+    pub(crate) fn on_restart(&mut self, moment: &Moment, node: NodeId) {
         self.on_resume(moment, node);
         if self.supports_recovery {
             self.faulty.remove(node);
@@ -99,7 +99,12 @@ impl EventualDelivery {
     }
 
     /// Checks Validity and Agreement, each by its longest-pending delivery.
-    pub fn check_liveness(&mut self, findings: &mut Findings, history: &Broadcasts, conditions: &Conditions<'_>) {
+    pub(crate) fn check_liveness(
+        &mut self,
+        findings: &mut Findings,
+        history: &Broadcasts,
+        conditions: &Conditions<'_>,
+    ) {
         if findings.is_checking(Name::Validity) {
             let pending = self.oldest_for_validity(history, conditions.must_deliver);
             liveness::check(findings, Name::Validity, pending, conditions);

@@ -12,7 +12,7 @@ use consensus_protocols::protocol::{Problem, ProtocolInfo};
 
 /// The state of a liveness property that is waiting for an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Waiting {
+pub(crate) enum Waiting {
     /// The event may still happen.
     Pending(Sentence),
     /// The event cannot happen under the current conditions, for this reason.
@@ -21,7 +21,7 @@ pub enum Waiting {
 
 /// The status of all watched properties of a run.
 #[derive(Clone, Debug)]
-pub struct Findings {
+pub(super) struct Findings {
     /// The event number and time of the check in progress.
     pub now: Moment,
     problem: Problem,
@@ -41,7 +41,7 @@ pub struct Findings {
 
 impl Findings {
     /// Creates the findings about the `watched` properties of a protocol.
-    pub fn new(info: &ProtocolInfo, watched: NameSet) -> Self {
+    pub(super) fn new(info: &ProtocolInfo, watched: NameSet) -> Self {
         let promised = NameSet::promised(info);
         Findings {
             now: Moment::default(),
@@ -58,23 +58,23 @@ impl Findings {
 
     /// Returns whether `name` is watched and has not been violated yet.
     #[inline]
-    pub fn is_checking(&self, name: Name) -> bool {
+    pub(crate) fn is_checking(&self, name: Name) -> bool {
         self.checking.has(name)
     }
 
     /// Returns whether the protocol promises `name`.
-    pub fn is_promised(&self, name: Name) -> bool {
+    pub(crate) fn is_promised(&self, name: Name) -> bool {
         self.promised.has(name)
     }
 
     /// Returns whether one of `names` is watched and has not been violated yet.
     #[inline]
-    pub fn is_checking_any(&self, names: NameSet) -> bool {
+    pub(crate) fn is_checking_any(&self, names: NameSet) -> bool {
         self.checking.any(names)
     }
 
     /// Records the first violation of `name`. Later ones are ignored.
-    pub fn report(&mut self, name: Name, why: Sentence) {
+    pub(super) fn report(&mut self, name: Name, why: Sentence) {
         if self.is_checking(name) {
             self.checking = self.checking.without(NameSet::of(&[name]));
             self.waiting.retain(|(other, _)| *other != name);
@@ -83,24 +83,24 @@ impl Findings {
     }
 
     /// Records a violation of a rule that goes by several names.
-    pub fn report_all(&mut self, names: &[Name], why: &Sentence) {
+    pub(crate) fn report_all(&mut self, names: &[Name], why: &Sentence) {
         names.iter().for_each(|name| self.report(*name, why.clone()));
     }
 
     /// Records that a search has given up on the safety property `name`. A violation can still be found.
-    pub fn give_up(&mut self, name: Name, why: Sentence) {
+    pub(crate) fn give_up(&mut self, name: Name, why: Sentence) {
         if self.inconclusive.iter().all(|(other, _)| *other != name) {
             self.inconclusive.push((name, why));
         }
     }
 
     /// Returns whether a search has given up on a promised property that is not known to be violated.
-    pub fn is_inconclusive(&self) -> bool {
+    pub(crate) fn is_inconclusive(&self) -> bool {
         self.inconclusive.iter().any(|(name, _)| self.is_checking(*name) && self.promised.has(*name))
     }
 
     /// Records what the liveness property `name` is waiting for, or `None` if nothing is pending.
-    pub fn update(&mut self, name: Name, waiting: Option<Waiting>) {
+    pub(crate) fn update(&mut self, name: Name, waiting: Option<Waiting>) {
         self.waiting.retain(|(other, _)| *other != name);
         if self.is_checking(name) {
             self.waiting.extend(waiting.map(|waiting| (name, waiting)));
@@ -109,12 +109,12 @@ impl Findings {
 
     /// Returns the first violation of a promised property.
     #[inline]
-    pub fn violated(&self) -> Option<&Violation> {
+    pub(super) fn violated(&self) -> Option<&Violation> {
         self.violations.iter().find(|(name, _)| self.promised.has(*name)).map(|(_, violation)| violation)
     }
 
     /// Returns all watched properties.
-    pub fn properties(&self, words: &Words<'_>) -> impl Iterator<Item = Property> {
+    pub(super) fn properties(&self, words: &Words<'_>) -> impl Iterator<Item = Property> {
         self.watched.iter().map(|name| Property {
             name: name.text(),
             source: name.source_for_promises(self.promised, self.problem),

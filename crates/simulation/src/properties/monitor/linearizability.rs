@@ -34,7 +34,7 @@ enum ClientEvent {
 
 /// The clients' history and its witness.
 #[derive(Clone, Debug, Default)]
-pub struct LinearizabilityMonitor {
+pub(crate) struct LinearizabilityMonitor {
     history: PersistentVec<ClientEvent>,
     machine: ReferenceMachine,
     /// The highest position of an acknowledged operation.
@@ -45,7 +45,7 @@ pub struct LinearizabilityMonitor {
 
 impl LinearizabilityMonitor {
     /// Records the invocation of operation `id`.
-    pub fn invoked(&mut self, record: &mut OperationRecord, id: u32, operation: Operation) {
+    pub(crate) fn invoked(&mut self, record: &mut OperationRecord, id: u32, operation: Operation) {
         if record.operation.is_some() {
             return;
         }
@@ -58,7 +58,7 @@ impl LinearizabilityMonitor {
     }
 
     /// Applies an operation that has just received its log position to the reference state machine.
-    pub fn ordered(&mut self, findings: &mut Findings, record: &mut OperationRecord) {
+    pub(crate) fn ordered(&mut self, findings: &mut Findings, record: &mut OperationRecord) {
         let Some(operation) = record.operation else { return };
         record.reply = Some(self.machine.apply(record.position, operation));
         if record.position <= record.acknowledged_before && self.search.is_none() {
@@ -67,7 +67,7 @@ impl LinearizabilityMonitor {
     }
 
     /// Records and checks the reply to operation `id`.
-    pub fn returned(&mut self, findings: &mut Findings, record: &OperationRecord, id: u32, reply: Reply) {
+    pub(crate) fn returned(&mut self, findings: &mut Findings, record: &OperationRecord, id: u32, reply: Reply) {
         let Some(operation) = record.operation else { return };
         self.history.push(ClientEvent::Returned { id, client: record.client, operation, reply });
         if let Some(search) = &mut self.search {

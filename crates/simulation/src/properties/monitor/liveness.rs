@@ -14,7 +14,7 @@ use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Something that must happen and has not happened yet.
 #[derive(Clone, Debug)]
-pub struct Pending {
+pub(super) struct Pending {
     /// Since when it is pending, in µs.
     pub since: u64,
     /// What has not happened yet.
@@ -22,7 +22,7 @@ pub struct Pending {
 }
 
 /// Updates the status of the liveness property `name`, given its longest-pending event, if any.
-pub fn check(findings: &mut Findings, name: Name, pending: Option<Pending>, conditions: &Conditions<'_>) {
+pub(super) fn check(findings: &mut Findings, name: Name, pending: Option<Pending>, conditions: &Conditions<'_>) {
     if !findings.is_checking(name) {
         return;
     }
@@ -54,7 +54,7 @@ pub fn check(findings: &mut Findings, name: Name, pending: Option<Pending>, cond
 }
 
 /// Describes a missing delivery. For a node in `restarted`, the message covers only the time since its restart.
-pub fn describe_missing(node: NodeId, restarted: NodeSet, description: &Sentence) -> Sentence {
+pub(crate) fn describe_missing(node: NodeId, restarted: NodeSet, description: &Sentence) -> Sentence {
     let since = if restarted.contains(node) { "since its restart, " } else { "" };
     say!("{}{} has not delivered ", since, node).then(description)
 }

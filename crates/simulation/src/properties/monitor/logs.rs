@@ -38,7 +38,7 @@ const LEADERS_AND_LOGS: NameSet = NameSet::of(&[
 
 /// The monitor of a protocol with leaders and logs.
 #[derive(Clone, Debug)]
-pub struct LogMonitor {
+pub(crate) struct LogMonitor {
     history: Logs,
     /// The protocol's words: "term", "index".
     epoch_word: &'static str,
@@ -47,7 +47,7 @@ pub struct LogMonitor {
 
 impl LogMonitor {
     /// Creates the monitor of `nodes` nodes; `None` if the protocol promises none of these properties.
-    pub fn new(info: &ProtocolInfo, nodes: usize) -> Option<Self> {
+    pub(super) fn new(info: &ProtocolInfo, nodes: usize) -> Option<Self> {
         let promised = NameSet::promised(info);
         let is_watched = promised.any(PRIMARY_ORDER) || promised.any(LEADERS_AND_LOGS);
         if !is_watched {
@@ -57,7 +57,7 @@ impl LogMonitor {
     }
 
     /// Adds leaders, the committed log and primaries to `snapshot`.
-    pub fn add_to(&self, snapshot: &mut HistorySnapshot) {
+    pub(crate) fn add_to(&self, snapshot: &mut HistorySnapshot) {
         let leaders = self.history.leaders();
         snapshot.leaders = leaders.map(|(epoch, node, log)| (epoch, node, log.map(TreeLog::entries))).collect();
         snapshot.committed = self.history.committed_with_epochs();
@@ -74,7 +74,7 @@ impl LogMonitor {
 
     /// Records and checks a change that `node` reports in its log, epoch or role.
     #[inline]
-    pub fn on_fact(&mut self, findings: &mut Findings, node: NodeId, fact: Fact) {
+    pub(crate) fn on_fact(&mut self, findings: &mut Findings, node: NodeId, fact: Fact) {
         match fact {
             Fact::Appends { position, epoch, command } => {
                 self.on_write(findings, node, position, (epoch, command));
@@ -90,12 +90,12 @@ impl LogMonitor {
     }
 
     /// Records a crash, which ends the node's leadership.
-    pub fn on_crash(&mut self, node: NodeId) {
+    pub(crate) fn on_crash(&mut self, node: NodeId) {
         self.history.step_down(node);
     }
 
     /// Records that `node` has restarted.
-    pub fn on_restart(&mut self, node: NodeId, disk_lost: bool) {
+    pub(crate) fn on_restart(&mut self, node: NodeId, disk_lost: bool) {
         self.history.restart(node, disk_lost);
     }
 

@@ -170,7 +170,7 @@ impl Monitor {
     }
 
     /// Checks liveness like [`Self::check_liveness`], but does not require that `newcomers` are added to the cluster.
-    pub fn check_liveness_with(&mut self, moment: &Moment, conditions: &Conditions<'_>, newcomers: Newcomers) {
+    fn check_liveness_with(&mut self, moment: &Moment, conditions: &Conditions<'_>, newcomers: Newcomers) {
         self.check_liveness_for_clients(moment, conditions, newcomers, &|_| None);
     }
 

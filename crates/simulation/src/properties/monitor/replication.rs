@@ -19,7 +19,7 @@ use consensus_protocols::protocol::{ClientId, Command, NodeId, NodeSet};
 
 /// The monitor of a replicated state machine.
 #[derive(Clone, Debug)]
-pub struct ReplicationMonitor {
+pub(crate) struct ReplicationMonitor {
     history: Deliveries,
     operations: Operations,
     linearizability: LinearizabilityMonitor,
@@ -35,7 +35,7 @@ pub struct ReplicationMonitor {
 
 impl ReplicationMonitor {
     /// Creates the monitor of `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(super) fn new(nodes: usize) -> Self {
         ReplicationMonitor {
             history: Deliveries::new(nodes),
             operations: Operations::default(),
@@ -48,18 +48,18 @@ impl ReplicationMonitor {
     }
 
     /// Records that a client sends `command` to `node`.
-    pub fn on_request(&mut self, moment: &Moment, node: NodeId, command: Command) {
+    pub(super) fn on_request(&mut self, moment: &Moment, node: NodeId, command: Command) {
         self.operations.request(moment.at, node, command);
     }
 
     /// Records that a client invokes an operation.
-    pub fn invoked(&mut self, client: ClientId, serial: u32, operation: Operation) {
+    pub(crate) fn invoked(&mut self, client: ClientId, serial: u32, operation: Operation) {
         let id = self.operations.get_or_insert(client, serial);
         self.linearizability.invoked(self.operations.get_mut(id), id, operation);
     }
 
     /// Records the reply to an operation, and checks Linearizability.
-    pub fn returned(&mut self, findings: &mut Findings, client: ClientId, serial: u32, reply: Reply) {
+    pub(crate) fn returned(&mut self, findings: &mut Findings, client: ClientId, serial: u32, reply: Reply) {
         let id = self.operations.get_or_insert(client, serial);
         let record = self.operations.get_mut(id);
         record.acknowledged = true;
@@ -69,13 +69,13 @@ impl ReplicationMonitor {
     }
 
     /// Records that a client has stopped retrying an operation.
-    pub fn on_give_up(&mut self, client: ClientId, serial: u32) {
+    pub(crate) fn on_give_up(&mut self, client: ClientId, serial: u32) {
         let id = self.operations.get_or_insert(client, serial);
         self.operations.get_mut(id).given_up = true;
     }
 
     /// Checks and records a delivery. `repeat` is true if the state machine skips the command as a duplicate.
-    pub fn on_delivery(
+    pub(crate) fn on_delivery(
         &mut self,
         findings: &mut Findings,
         node: NodeId,
@@ -147,12 +147,12 @@ impl ReplicationMonitor {
     }
 
     /// Records that `node` runs again, after a pause or a restart.
-    pub fn on_resume(&mut self, moment: &Moment, node: NodeId) {
+    pub(crate) fn on_resume(&mut self, moment: &Moment, node: NodeId) {
         self.active_since[node.index()] = moment.at;
     }
 
     /// Records a restart, after which `node` delivers the log again.
-    pub fn on_restart(&mut self, moment: &Moment, node: NodeId) {
+    pub(crate) fn on_restart(&mut self, moment: &Moment, node: NodeId) {
         self.history.set_last_delivered(node, 0);
         self.restarted.insert(node);
         self.diverged.remove(node);
@@ -160,12 +160,12 @@ impl ReplicationMonitor {
     }
 
     /// Records that `node` has installed a snapshot of the log up to `position`.
-    pub fn on_snapshot(&mut self, node: NodeId, position: u64) {
+    pub(crate) fn on_snapshot(&mut self, node: NodeId, position: u64) {
         self.history.set_last_delivered(node, position);
     }
 
     /// Checks Validity and Agreement. `unreachable_leader` returns a possible leader that a client cannot reach.
-    pub fn check_liveness(
+    pub(crate) fn check_liveness(
         &mut self,
         findings: &mut Findings,
         conditions: &Conditions<'_>,

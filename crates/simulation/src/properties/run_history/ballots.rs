@@ -15,7 +15,7 @@ pub struct Proposal {
 
 /// All proposals, acceptances and promises.
 #[derive(Clone, Debug)]
-pub struct Ballots {
+pub(crate) struct Ballots {
     /// For each `(position, ballot)`, the first command that was proposed or accepted, and the node that did so.
     first_uses: PersistentMap<(u64, u64), (Command, NodeId)>,
     /// The accepted command for each `(position, acceptor, ballot)`.
@@ -28,7 +28,7 @@ pub struct Ballots {
 
 impl Ballots {
     /// Creates the history of `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         Ballots {
             first_uses: PersistentMap::default(),
             accepted: PersistentMap::default(),
@@ -39,29 +39,35 @@ impl Ballots {
 
     /// Records that `node` proposes or accepts `command` under `ballot`. Returns the first command under this ballot,
     /// and the node that proposed or accepted it.
-    pub fn record_use(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) -> (Command, NodeId) {
+    pub(crate) fn record_use(
+        &mut self,
+        node: NodeId,
+        position: u64,
+        ballot: u64,
+        command: Command,
+    ) -> (Command, NodeId) {
         let (first_use, _) = self.first_uses.entry((position, ballot), (command, node));
         *first_use
     }
 
     /// Records a proposal, unless the ballot already has one at this position.
-    pub fn propose(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) {
+    pub(crate) fn propose(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) {
         self.proposed.entry((position, ballot), (command, node));
     }
 
     /// Records an acceptance. Returns whether it is new.
-    pub fn accept(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) -> bool {
+    pub(crate) fn accept(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) -> bool {
         self.accepted.insert((position, node, ballot), command) != Some(command)
     }
 
     /// Records a promise.
-    pub fn promise(&mut self, node: NodeId, ballot: u64) {
+    pub(crate) fn promise(&mut self, node: NodeId, ballot: u64) {
         let promised = &mut self.promised[node.index()];
         *promised = ballot.max(*promised);
     }
 
     /// Records that `node` has lost its disk, and its promises with it.
-    pub fn lose_disk(&mut self, node: NodeId) {
+    pub(crate) fn lose_disk(&mut self, node: NodeId) {
         self.promised[node.index()] = 0;
     }
 }

@@ -13,7 +13,7 @@ use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 
 /// A message that was broadcast.
 #[derive(Clone, Copy, Debug)]
-pub struct BroadcastRecord {
+pub(crate) struct BroadcastRecord {
     pub command: Command,
     pub sender: NodeId,
     /// The sender's sequence number, starting at 1. It is reset to 0 if the message is presumed lost in the sender's
@@ -35,7 +35,7 @@ impl BroadcastRecord {
 
 /// All messages of the run, numbered in the order of their broadcasts.
 #[derive(Clone, Debug)]
-pub struct Broadcasts {
+pub(crate) struct Broadcasts {
     nodes: usize,
     records: PersistentVec<BroadcastRecord>,
     index: PersistentMap<Command, u32>,
@@ -54,7 +54,7 @@ pub struct Broadcasts {
 
 impl Broadcasts {
     /// Creates the history of `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         Broadcasts {
             nodes,
             records: PersistentVec::default(),
@@ -68,30 +68,30 @@ impl Broadcasts {
     }
 
     /// Returns the number of messages.
-    pub fn len(&self) -> u32 {
+    pub(crate) fn len(&self) -> u32 {
         self.records.len() as u32
     }
 
     /// Returns the message `id`.
-    pub fn record(&self, id: u32) -> &BroadcastRecord {
+    pub(crate) fn record(&self, id: u32) -> &BroadcastRecord {
         &self.records[id as usize]
     }
 
     /// Returns the message with which `command` was broadcast.
-    pub fn message(&self, command: Command) -> Option<BroadcastMessage> {
+    pub(crate) fn message(&self, command: Command) -> Option<BroadcastMessage> {
         let id = *self.index.get(&command)?;
         let BroadcastRecord { sender, number, delivered, .. } = *self.record(id);
         Some(BroadcastMessage { id, sender, number, delivered })
     }
 
     /// Finds the message of `sender` with this sequence number, by linear search.
-    pub fn find_by_number(&self, sender: NodeId, number: u32) -> Option<&BroadcastRecord> {
+    pub(crate) fn find_by_number(&self, sender: NodeId, number: u32) -> Option<&BroadcastRecord> {
         self.records.iter().find(|record| record.sender == sender && record.number == number)
     }
 
     /// Records that `sender` broadcasts `command` at `at` µs. Returns the message, or `None` if the command was
     /// broadcast before.
-    pub fn broadcast(&mut self, at: u64, sender: NodeId, command: Command) -> Option<BroadcastMessage> {
+    pub(crate) fn broadcast(&mut self, at: u64, sender: NodeId, command: Command) -> Option<BroadcastMessage> {
         if self.index.get(&command).is_some_and(|known| !self.record(*known).is_presumed_lost()) {
             return None;
         }
@@ -106,7 +106,7 @@ impl Broadcasts {
     }
 
     /// Records that `node` delivers `message`.
-    pub fn deliver(&mut self, node: NodeId, message: &BroadcastMessage) {
+    pub(crate) fn deliver(&mut self, node: NodeId, message: &BroadcastMessage) {
         self.records[message.id as usize].delivered.insert(node);
         let sender = message.sender.index();
         if !message.is_presumed_lost() {
@@ -116,7 +116,7 @@ impl Broadcasts {
     }
 
     /// Records that `node` starts again, with an empty list of deliveries.
-    pub fn restart(&mut self, node: NodeId) {
+    pub(crate) fn restart(&mut self, node: NodeId) {
         let delivered = |(_, record): &(usize, &BroadcastRecord)| record.delivered.contains(node);
         let ids: Vec<usize> = self.records.iter().enumerate().filter(delivered).map(|(id, _)| id).collect();
         for id in ids {

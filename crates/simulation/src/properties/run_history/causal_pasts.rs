@@ -8,7 +8,7 @@ use smallvec::SmallVec;
 
 /// The causal past of every message as a vector clock, which counts the messages of each sender in that past.
 #[derive(Clone, Debug)]
-pub struct CausalPasts {
+pub(crate) struct CausalPasts {
     nodes: usize,
     /// The current vector clock of each node, as a matrix indexed by `node * nodes + sender`.
     node_clocks: Vec<u32>,
@@ -18,17 +18,17 @@ pub struct CausalPasts {
 
 impl CausalPasts {
     /// Creates zeroed clocks for `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         CausalPasts { nodes, node_clocks: vec![0; nodes * nodes], message_clocks: PersistentVec::default() }
     }
 
     /// Returns the vector clock of the message `id`.
-    pub fn of(&self, id: u32) -> impl Iterator<Item = u32> {
+    pub(crate) fn of(&self, id: u32) -> impl Iterator<Item = u32> {
         self.message_clocks[id as usize].iter().copied()
     }
 
     /// Records the broadcast of the next message.
-    pub fn broadcast(&mut self, message: &BroadcastMessage) {
+    pub(crate) fn broadcast(&mut self, message: &BroadcastMessage) {
         let row = message.sender.index() * self.nodes;
         let clock = &mut self.node_clocks[row..row + self.nodes];
         clock[message.sender.index()] = message.number;
@@ -36,7 +36,7 @@ impl CausalPasts {
     }
 
     /// Records that `node` delivers `message`.
-    pub fn deliver(&mut self, node: NodeId, message: &BroadcastMessage) {
+    pub(crate) fn deliver(&mut self, node: NodeId, message: &BroadcastMessage) {
         let row = node.index() * self.nodes;
         let clock = &mut self.node_clocks[row..row + self.nodes];
         for (count, message_count) in clock.iter_mut().zip(&self.message_clocks[message.id as usize]) {
@@ -45,7 +45,7 @@ impl CausalPasts {
     }
 
     /// Resets the clock of a restarted node, so that it covers only the node's own `broadcast_count` messages.
-    pub fn restart(&mut self, node: NodeId, broadcast_count: u32) {
+    pub(crate) fn restart(&mut self, node: NodeId, broadcast_count: u32) {
         let row = node.index() * self.nodes;
         self.node_clocks[row..row + self.nodes].fill(0);
         self.node_clocks[row + node.index()] = broadcast_count;

@@ -7,7 +7,7 @@ use consensus_protocols::protocol::{Command, NodeId, NodeSet, Value};
 
 /// Proposals and decisions.
 #[derive(Clone, Debug)]
-pub struct Decisions {
+pub(crate) struct Decisions {
     proposed: PersistentMap<Value>,
     /// The first decision of each node, those before a restart included.
     decided: Vec<Option<Command>>,
@@ -19,7 +19,7 @@ pub struct Decisions {
 
 impl Decisions {
     /// Creates the history of `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         Decisions {
             proposed: PersistentMap::default(),
             decided: vec![None; nodes],
@@ -29,24 +29,24 @@ impl Decisions {
     }
 
     /// Records that a client proposes `value`.
-    pub fn propose(&mut self, value: Value) {
+    pub(crate) fn propose(&mut self, value: Value) {
         self.proposed.insert(value, ());
     }
 
     /// Records that `node` decides `command`.
-    pub fn decide(&mut self, node: NodeId, command: Command) {
+    pub(crate) fn decide(&mut self, node: NodeId, command: Command) {
         self.first.get_or_insert((node, command));
         self.decided[node.index()].get_or_insert(command);
         self.since_start.insert(node);
     }
 
     /// Records that `node` has restarted, after which it may repeat its decision.
-    pub fn restart(&mut self, node: NodeId) {
+    pub(crate) fn restart(&mut self, node: NodeId) {
         self.since_start.remove(node);
     }
 
     /// Returns the first node that decided.
-    pub fn first_decider(&self) -> Option<NodeId> {
+    pub(crate) fn first_decider(&self) -> Option<NodeId> {
         self.first.map(|(node, _)| node)
     }
 }

@@ -7,7 +7,7 @@ use consensus_protocols::protocol::{Command, NodeId};
 
 /// The first delivery at a position.
 #[derive(Clone, Copy, Debug)]
-pub struct FirstDelivery {
+pub(crate) struct FirstDelivery {
     pub command: Command,
     /// The node that delivered it first.
     pub node: NodeId,
@@ -20,7 +20,7 @@ pub struct FirstDelivery {
 
 /// The sequence of delivered commands, and each node's progress through it.
 #[derive(Clone, Debug)]
-pub struct Deliveries {
+pub(crate) struct Deliveries {
     positions: PersistentVec<FirstDelivery>,
     /// For each node, the last position that it has delivered since it last started.
     last: Vec<u64>,
@@ -28,28 +28,28 @@ pub struct Deliveries {
 
 impl Deliveries {
     /// Creates the history of `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         Deliveries { positions: PersistentVec::default(), last: vec![0; nodes] }
     }
 
     /// Returns the first position at which nothing has been delivered.
-    pub fn next_position(&self) -> u64 {
+    pub(crate) fn next_position(&self) -> u64 {
         self.positions.len() as u64 + 1
     }
 
     /// Returns the first delivery at `position`.
     #[inline]
-    pub fn get(&self, position: u64) -> Option<&FirstDelivery> {
+    pub(crate) fn get(&self, position: u64) -> Option<&FirstDelivery> {
         self.positions.get(usize::try_from(position).ok()?.checked_sub(1)?)
     }
 
     /// Records the first delivery at the next position.
-    pub fn push(&mut self, delivery: FirstDelivery) {
+    pub(crate) fn push(&mut self, delivery: FirstDelivery) {
         self.positions.push(delivery);
     }
 
     /// Records that the state machine of `node` now reflects the log up to `position`.
-    pub fn set_last_delivered(&mut self, node: NodeId, position: u64) {
+    pub(crate) fn set_last_delivered(&mut self, node: NodeId, position: u64) {
         self.last[node.index()] = position;
     }
 }

@@ -17,7 +17,7 @@ struct RankedMessage {
 
 /// Ranks of all deliveries.
 #[derive(Clone, Debug)]
-pub struct DeliveryRanks {
+pub(crate) struct DeliveryRanks {
     nodes: usize,
     /// For each node, the number of its deliveries, including those before a restart.
     delivery_counts: Vec<u32>,
@@ -32,7 +32,7 @@ pub struct DeliveryRanks {
 
 impl DeliveryRanks {
     /// Creates the ranks of a cluster of `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         DeliveryRanks {
             nodes,
             delivery_counts: vec![0; nodes],
@@ -43,7 +43,7 @@ impl DeliveryRanks {
     }
 
     /// Returns the deliveries of the message `id` at nodes other than `node`.
-    pub fn other_deliveries(&self, node: NodeId, id: u32) -> impl Iterator<Item = OtherDelivery> {
+    pub(crate) fn other_deliveries(&self, node: NodeId, id: u32) -> impl Iterator<Item = OtherDelivery> {
         let row = node.index() * self.nodes;
         let ranks = self.ranks[id as usize].iter().enumerate();
         let others = ranks.filter(move |&(other, &rank)| other != node.index() && rank > self.counts_at_start[other]);
@@ -54,12 +54,12 @@ impl DeliveryRanks {
     }
 
     /// Records the broadcast of the next message.
-    pub fn broadcast(&mut self) {
+    pub(crate) fn broadcast(&mut self) {
         self.ranks.push(smallvec![0; self.nodes]);
     }
 
     /// Records that `node` delivers the message `id`. Assumes that the delivery respects total order.
-    pub fn deliver(&mut self, node: NodeId, id: u32) {
+    pub(crate) fn deliver(&mut self, node: NodeId, id: u32) {
         let node = node.index();
         self.delivery_counts[node] += 1;
         let delivery = RankedMessage { rank: self.delivery_counts[node], message: id };
@@ -74,7 +74,7 @@ impl DeliveryRanks {
     }
 
     /// Records that `node` starts again, with an empty list of deliveries.
-    pub fn restart(&mut self, node: NodeId) {
+    pub(crate) fn restart(&mut self, node: NodeId) {
         let node = node.index();
         self.counts_at_start[node] = self.delivery_counts[node];
         for other in 0..self.nodes {

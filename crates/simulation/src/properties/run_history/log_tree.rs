@@ -17,15 +17,15 @@ use consensus_protocols::protocol::Command;
 const NONE: u32 = u32::MAX;
 
 /// The root: the empty log.
-pub const ROOT: EntryId = EntryId(0);
+pub(crate) const ROOT: EntryId = EntryId(0);
 
 /// An entry together with all entries before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct EntryId(u32);
+pub(crate) struct EntryId(u32);
 
 /// A log entry with its links in the tree.
 #[derive(Clone, Copy, Debug)]
-pub struct TreeEntry {
+pub(crate) struct TreeEntry {
     pub epoch: u64,
     pub command: Command,
     /// Its position in the log, from 1.
@@ -42,7 +42,7 @@ pub struct TreeEntry {
 
 /// All entries that any log has ever held.
 #[derive(Clone, Debug)]
-pub struct LogTree {
+pub(crate) struct LogTree {
     entries: PersistentVec<TreeEntry>,
     /// The newest entry of each position and epoch.
     index: PersistentMap<(u32, u64), u32>,
@@ -50,7 +50,7 @@ pub struct LogTree {
 
 impl LogTree {
     /// Creates the tree of empty logs.
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let root = TreeEntry {
             epoch: 0,
             command: Command::NOOP,
@@ -69,18 +69,18 @@ impl LogTree {
 
     /// Returns the entry `id`.
     #[inline]
-    pub fn entry(&self, id: EntryId) -> &TreeEntry {
+    pub(crate) fn entry(&self, id: EntryId) -> &TreeEntry {
         &self.entries[id.0 as usize]
     }
 
     /// Returns the entry before `id`.
-    pub fn parent(&self, id: EntryId) -> EntryId {
+    pub(crate) fn parent(&self, id: EntryId) -> EntryId {
         EntryId(self.entry(id).parent)
     }
 
     /// Returns the entries after position `position` on the path to `last`, in their order.
     #[inline]
-    pub fn entries_after(&self, last: EntryId, position: u64) -> Vec<EntryId> {
+    pub(crate) fn entries_after(&self, last: EntryId, position: u64) -> Vec<EntryId> {
         let mut entries = Vec::with_capacity(u64::from(self.entry(last).position).saturating_sub(position) as usize);
         let mut id = last;
         while u64::from(self.entry(id).position) > position {
@@ -93,7 +93,7 @@ impl LogTree {
 
     /// Returns the entry of `epoch` and `command` after `parent`, which is added if it is new. This takes O(1), as few
     /// different entries ever follow the same one.
-    pub fn child(&mut self, parent: EntryId, epoch: u64, command: Command) -> EntryId {
+    pub(crate) fn child(&mut self, parent: EntryId, epoch: u64, command: Command) -> EntryId {
         let mut next = self.entry(parent).first_child;
         while next != NONE {
             let entry = self.entry(EntryId(next));
@@ -141,7 +141,7 @@ impl LogTree {
 
     /// Returns the entry at `position` on the path to `id`, or `id` itself if that path is shorter.
     #[inline]
-    pub fn ancestor_at(&self, id: EntryId, position: u64) -> EntryId {
+    pub(crate) fn ancestor_at(&self, id: EntryId, position: u64) -> EntryId {
         let mut id = id;
         loop {
             let entry = self.entry(id);
@@ -154,13 +154,13 @@ impl LogTree {
     }
 
     /// Returns whether the log that ends with `last` has the entry `id`.
-    pub fn contains(&self, last: EntryId, id: EntryId) -> bool {
+    pub(crate) fn contains(&self, last: EntryId, id: EntryId) -> bool {
         let position = self.entry(id).position;
         self.entry(last).position >= position && self.ancestor_at(last, u64::from(position)) == id
     }
 
     /// Returns the other entries of the same position and epoch.
-    pub fn rivals(&self, id: EntryId) -> impl Iterator<Item = EntryId> {
+    pub(crate) fn rivals(&self, id: EntryId) -> impl Iterator<Item = EntryId> {
         let entry = self.entry(id);
         let newest = self.index.get(&(entry.position, entry.epoch)).copied();
         std::iter::successors(newest, |next| Some(self.entry(EntryId(*next)).next_rival).filter(|rival| *rival != NONE))
@@ -169,14 +169,14 @@ impl LogTree {
     }
 
     /// Returns the log that ends with `id`.
-    pub fn log(&self, id: EntryId) -> TreeLog<'_> {
+    pub(crate) fn log(&self, id: EntryId) -> TreeLog<'_> {
         TreeLog { tree: self, id }
     }
 }
 
 /// A log in the tree.
 #[derive(Clone, Copy, Debug)]
-pub struct TreeLog<'a> {
+pub(crate) struct TreeLog<'a> {
     tree: &'a LogTree,
     /// Its last entry.
     pub id: EntryId,
@@ -184,7 +184,7 @@ pub struct TreeLog<'a> {
 
 impl TreeLog<'_> {
     /// Returns all entries.
-    pub fn entries(self) -> Vec<Entry> {
+    pub(crate) fn entries(self) -> Vec<Entry> {
         (1..=self.last()).filter_map(|position| self.entry(position)).collect()
     }
 }

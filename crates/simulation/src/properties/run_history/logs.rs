@@ -13,7 +13,7 @@ use consensus_protocols::protocol::{Command, NodeId};
 
 /// The log of one node.
 #[derive(Clone, Copy, Debug)]
-pub struct NodeLog {
+pub(crate) struct NodeLog {
     /// The last entry; `None` if a snapshot has left it unknown.
     pub id: Option<EntryId>,
     /// The position of the last entry.
@@ -48,7 +48,7 @@ struct CommitMark {
 
 /// The history of logs, leaders and commits in a run.
 #[derive(Clone, Debug)]
-pub struct Logs {
+pub(crate) struct Logs {
     pub tree: LogTree,
     nodes: Vec<NodeLog>,
     /// The first leader of each epoch.
@@ -63,7 +63,7 @@ pub struct Logs {
 
 impl Logs {
     /// Creates the history of `nodes` nodes with empty logs.
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         Logs {
             tree: LogTree::new(),
             nodes: vec![EMPTY; nodes],
@@ -75,17 +75,17 @@ impl Logs {
     }
 
     /// Returns what is known of the log of `node`.
-    pub fn node(&self, node: NodeId) -> &NodeLog {
+    pub(crate) fn node(&self, node: NodeId) -> &NodeLog {
         &self.nodes[node.index()]
     }
 
     /// Returns the log of `node`, unless a snapshot has left it unknown.
-    pub fn log(&self, node: NodeId) -> Option<TreeLog<'_>> {
+    pub(crate) fn log(&self, node: NodeId) -> Option<TreeLog<'_>> {
         self.node(node).id.map(|id| self.tree.log(id))
     }
 
     /// Returns the first node whose log has the entry `id` after its snapshot.
-    pub fn holder(&self, id: EntryId) -> Option<NodeId> {
+    pub(crate) fn holder(&self, id: EntryId) -> Option<NodeId> {
         let position = u64::from(self.tree.entry(id).position);
         let holds =
             |log: &NodeLog| position > log.snapshot_position && log.id.is_some_and(|last| self.tree.contains(last, id));
@@ -93,12 +93,12 @@ impl Logs {
     }
 
     /// Returns the highest epoch in which the entry at `position` was committed.
-    pub fn committed_in(&self, position: u64) -> u64 {
+    pub(crate) fn committed_in(&self, position: u64) -> u64 {
         self.commit_marks.iter().find(|mark| mark.position >= position).map_or(0, |mark| mark.epoch)
     }
 
     /// Returns the committed log, each entry with the epoch in which it was committed.
-    pub fn committed_with_epochs(&self) -> Vec<(Entry, u64)> {
+    pub(crate) fn committed_with_epochs(&self) -> Vec<(Entry, u64)> {
         let mut entries = Vec::with_capacity(self.committed.len());
         for mark in self.commit_marks.iter() {
             for index in entries.len()..mark.position as usize {
@@ -110,14 +110,14 @@ impl Logs {
     }
 
     /// Returns the first leader of each epoch, with its log when it was elected.
-    pub fn leaders(&self) -> impl Iterator<Item = (u64, NodeId, Option<TreeLog<'_>>)> {
+    pub(crate) fn leaders(&self) -> impl Iterator<Item = (u64, NodeId, Option<TreeLog<'_>>)> {
         self.leaders.iter().map(|(epoch, leader)| (*epoch, leader.node, leader.log.map(|id| self.tree.log(id))))
     }
 
     /// Records that `node` writes an entry at `position`, keeping any later entries. Returns whether the log has gained
     /// an entry with *rivals* (other entries of the same position and epoch), which may violate Log Matching.
     #[inline]
-    pub fn write(&mut self, node: NodeId, position: u64, epoch: u64, command: Command) -> bool {
+    pub(crate) fn write(&mut self, node: NodeId, position: u64, epoch: u64, command: Command) -> bool {
         let log = self.nodes[node.index()];
         if position <= log.snapshot_position {
             return false;
@@ -158,7 +158,7 @@ impl Logs {
     }
 
     /// Records that `node` deletes its entries from `from` on. Returns the first position that is deleted, if any is.
-    pub fn truncate(&mut self, node: NodeId, from: u64) -> Option<u64> {
+    pub(crate) fn truncate(&mut self, node: NodeId, from: u64) -> Option<u64> {
         let log = *self.node(node);
         if from > log.last {
             return None;
@@ -172,7 +172,7 @@ impl Logs {
     }
 
     /// Records that a snapshot of `node` holds everything up to `position`.
-    pub fn compact(&mut self, node: NodeId, position: u64) {
+    pub(crate) fn compact(&mut self, node: NodeId, position: u64) {
         let log = *self.node(node);
         let is_in_log = (log.snapshot_position..=log.last).contains(&position);
         let entry_in_log = if is_in_log { log.id.map(|id| self.tree.ancestor_at(id, position)) } else { None };
@@ -206,7 +206,7 @@ impl Logs {
 
     /// Records that `node` knows its log up to `position` to be committed. Returns the committed log if it has grown.
     #[inline]
-    pub fn commit(&mut self, node: NodeId, position: u64) -> Option<EntryId> {
+    pub(crate) fn commit(&mut self, node: NodeId, position: u64) -> Option<EntryId> {
         let log = *self.node(node);
         let committed_length = self.committed.len() as u64;
         let position = position.min(log.last);
@@ -228,26 +228,26 @@ impl Logs {
     }
 
     /// Records that `node` enters `epoch`.
-    pub fn enter(&mut self, node: NodeId, epoch: u64) {
+    pub(crate) fn enter(&mut self, node: NodeId, epoch: u64) {
         let log = &mut self.nodes[node.index()];
         log.epoch = epoch;
         log.leader_epoch = log.leader_epoch.filter(|leader_epoch| *leader_epoch >= epoch);
     }
 
     /// Records that `node` leads `epoch` from now on.
-    pub fn lead(&mut self, node: NodeId, epoch: u64) {
+    pub(crate) fn lead(&mut self, node: NodeId, epoch: u64) {
         let log = &mut self.nodes[node.index()];
         log.leader_epoch = Some(epoch);
         self.leaders.entry(epoch, Leader { node, log: log.id });
     }
 
     /// Records that `node` does not lead any more; its disk stays as it is.
-    pub fn step_down(&mut self, node: NodeId) {
+    pub(crate) fn step_down(&mut self, node: NodeId) {
         self.nodes[node.index()].leader_epoch = None;
     }
 
     /// Resets the log of a restarted node, which reports its entries again as it recovers.
-    pub fn restart(&mut self, node: NodeId, disk_lost: bool) {
+    pub(crate) fn restart(&mut self, node: NodeId, disk_lost: bool) {
         let log = &mut self.nodes[node.index()];
         *log = NodeLog { snapshot_end: if disk_lost { None } else { log.snapshot_end }, ..EMPTY };
         self.primaries.restart(node);

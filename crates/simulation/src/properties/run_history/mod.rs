@@ -3,14 +3,14 @@
 //! The cost of recording an event does not grow with the length of the run. The collections are persistent, so a clone
 //! shares their memory.
 
-pub mod ballots;
-pub mod broadcasts;
-pub mod causal_pasts;
-pub mod decisions;
-pub mod deliveries;
-pub mod delivery_ranks;
-pub mod log_tree;
-pub mod logs;
-pub mod operations;
-pub mod primaries;
-pub mod snapshot;
+pub(super) mod ballots;
+pub(super) mod broadcasts;
+pub(crate) mod causal_pasts;
+pub(super) mod decisions;
+pub(super) mod deliveries;
+pub(crate) mod delivery_ranks;
+pub(crate) mod log_tree;
+pub(super) mod logs;
+pub(crate) mod operations;
+pub(super) mod primaries;
+pub(super) mod snapshot;

@@ -8,7 +8,7 @@ use consensus_protocols::protocol::{ClientId, Command, NodeId, Value};
 
 /// An operation, identified by its client and serial number. Retries share one record.
 #[derive(Clone, Copy, Debug)]
-pub struct OperationRecord {
+pub(crate) struct OperationRecord {
     pub client: ClientId,
     pub serial: u32,
     /// The value of the command, once a node has received it.
@@ -35,19 +35,19 @@ pub struct OperationRecord {
 
 impl OperationRecord {
     /// Returns the command, once a node has received it.
-    pub fn command(&self) -> Option<Command> {
+    pub(crate) fn command(&self) -> Option<Command> {
         self.value.map(|value| Command { client: self.client, serial: self.serial, value })
     }
 
     /// Returns whether liveness no longer requires the operation to be delivered.
-    pub fn is_settled(&self) -> bool {
+    pub(crate) fn is_settled(&self) -> bool {
         self.delivered || self.acknowledged || self.given_up
     }
 }
 
 /// All operations, in the order in which they began.
 #[derive(Clone, Debug, Default)]
-pub struct Operations {
+pub(crate) struct Operations {
     records: PersistentVec<OperationRecord>,
     /// Maps `(serial, client)` to an id. The serial number comes first, so that recent operations are at the end of the
     /// map, where access is fastest.
@@ -56,7 +56,7 @@ pub struct Operations {
 
 impl Operations {
     /// Returns the id of an operation, and creates its record if it is new.
-    pub fn get_or_insert(&mut self, client: ClientId, serial: u32) -> u32 {
+    pub(crate) fn get_or_insert(&mut self, client: ClientId, serial: u32) -> u32 {
         if let Some(id) = self.index.get(&(serial, client)) {
             return *id;
         }
@@ -80,7 +80,7 @@ impl Operations {
     }
 
     /// Records that a client asks `node` for `command` at `at` µs.
-    pub fn request(&mut self, at: u64, node: NodeId, command: Command) {
+    pub(crate) fn request(&mut self, at: u64, node: NodeId, command: Command) {
         let id = self.get_or_insert(command.client, command.serial);
         let record = self.get_mut(id);
         record.last_contacted = node;
@@ -91,23 +91,23 @@ impl Operations {
     }
 
     /// Returns the id of the operation that requested `command`, if there is one.
-    pub fn requested(&self, command: Command) -> Option<u32> {
+    pub(crate) fn requested(&self, command: Command) -> Option<u32> {
         let id = self.index.get(&(command.serial, command.client)).copied();
         id.filter(|id| self.get(*id).value == Some(command.value))
     }
 
     /// Returns the operation `id`.
-    pub fn get(&self, id: u32) -> &OperationRecord {
+    pub(crate) fn get(&self, id: u32) -> &OperationRecord {
         &self.records[id as usize]
     }
 
     /// Returns the operation `id` for writing.
-    pub fn get_mut(&mut self, id: u32) -> &mut OperationRecord {
+    pub(crate) fn get_mut(&mut self, id: u32) -> &mut OperationRecord {
         &mut self.records[id as usize]
     }
 
     /// Returns the number of operations.
-    pub fn len(&self) -> u32 {
+    pub(crate) fn len(&self) -> u32 {
         self.records.len() as u32
     }
 }

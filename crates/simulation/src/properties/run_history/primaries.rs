@@ -8,7 +8,7 @@ use consensus_protocols::protocol::{Command, NodeId};
 
 /// The deliveries of one node since it last started.
 #[derive(Clone, Debug, Default)]
-pub struct DeliveryProgress {
+pub(crate) struct DeliveryProgress {
     /// The last position that it has delivered.
     pub position: u64,
     /// The epoch of that transaction.
@@ -21,7 +21,7 @@ pub struct DeliveryProgress {
 
 impl DeliveryProgress {
     /// Returns how many transactions of `epoch` the node has delivered.
-    pub fn delivered(&self, epoch: u64) -> u64 {
+    pub(crate) fn delivered(&self, epoch: u64) -> u64 {
         if epoch == self.epoch { self.count } else { self.counts.get(&epoch).copied().unwrap_or(0) }
     }
 
@@ -35,7 +35,7 @@ impl DeliveryProgress {
 
 /// Broadcasts and deliveries of transactions.
 #[derive(Clone, Debug)]
-pub struct Primaries {
+pub(crate) struct Primaries {
     /// The broadcast commands, keyed by epoch and by sequence number within the epoch, starting at 1.
     pub broadcasts: PersistentMap<(u64, u64), Command>,
     nodes: Vec<DeliveryProgress>,
@@ -56,7 +56,7 @@ pub struct PrimaryVariables {
 
 impl Primaries {
     /// Creates the history of `nodes` nodes.
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         Primaries {
             broadcasts: PersistentMap::default(),
             nodes: vec![DeliveryProgress::default(); nodes],
@@ -65,12 +65,12 @@ impl Primaries {
     }
 
     /// Returns how far `node` has delivered.
-    pub fn progress(&self, node: NodeId) -> &DeliveryProgress {
+    pub(crate) fn progress(&self, node: NodeId) -> &DeliveryProgress {
         &self.nodes[node.index()]
     }
 
     /// Records that the primary of `epoch` broadcasts `command`. Returns its number within the epoch.
-    pub fn broadcast(&mut self, (epoch, command): Entry) -> u64 {
+    pub(crate) fn broadcast(&mut self, (epoch, command): Entry) -> u64 {
         let number = match self.broadcasts.before(&(epoch, u64::MAX)) {
             Some((&(last_epoch, last_number), _)) if last_epoch == epoch => last_number + 1,
             _ => 1,
@@ -80,7 +80,7 @@ impl Primaries {
     }
 
     /// Records that `node` delivers the transaction of `epoch` at `position`.
-    pub fn deliver(&mut self, node: NodeId, epoch: u64, position: u64) {
+    pub(crate) fn deliver(&mut self, node: NodeId, epoch: u64, position: u64) {
         let progress = &mut self.nodes[node.index()];
         if epoch != progress.epoch {
             progress.counts.insert(progress.epoch, progress.count);
@@ -92,12 +92,12 @@ impl Primaries {
     }
 
     /// Clears the deliveries of a restarted node, which will deliver everything again.
-    pub fn restart(&mut self, node: NodeId) {
+    pub(crate) fn restart(&mut self, node: NodeId) {
         self.nodes[node.index()] = DeliveryProgress::default();
     }
 
     /// Copies the history for the model checker.
-    pub fn variables(&self, tree: &LogTree) -> PrimaryVariables {
+    pub(crate) fn variables(&self, tree: &LogTree) -> PrimaryVariables {
         let broadcasts = self.broadcasts.iter();
         let first_broadcasts = self.first_broadcasts.iter();
         PrimaryVariables {

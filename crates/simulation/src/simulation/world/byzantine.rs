@@ -11,7 +11,6 @@ use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Reports that a run has more Byzantine nodes than its protocol tolerates.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TooManyByzantine {
     /// The assumption, as a sentence.
     pub sentence: &'static str,
@@ -54,7 +53,6 @@ impl TooManyByzantine {
 /// The first time that Byzantine nodes and crashes together left too few honest nodes for a quorum. This affects only
 /// liveness.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NoHonestQuorum {
     /// The assumption, as a sentence.
     pub sentence: &'static str,
@@ -85,17 +83,17 @@ pub(super) struct ByzantineNodes {
 }
 
 impl ByzantineNodes {
-    pub fn new(config: ByzantineConfig) -> Self {
+    pub(super) fn new(config: ByzantineConfig) -> Self {
         ByzantineNodes { config, nodes: NodeSet::default(), leader_at_start: None, no_honest_quorum: None }
     }
 
     /// Returns whether `node` is currently Byzantine.
-    pub fn contains(&self, node: NodeId) -> bool {
+    pub(super) fn contains(&self, node: NodeId) -> bool {
         self.nodes.contains(node)
     }
 
     /// Keeps all nodes honest, unless they have already turned Byzantine.
-    pub fn cancel_if_pending(&mut self) {
+    pub(crate) fn cancel_if_pending(&mut self) {
         self.config.nodes = self.nodes;
     }
 

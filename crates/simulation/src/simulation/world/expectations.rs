@@ -9,7 +9,7 @@ use consensus_protocols::protocol::{NodeId, SettingsError};
 
 impl World {
     /// Sets the function that evaluates `expect` steps. Without one they are skipped.
-    pub fn judge_with(&mut self, judge: Judge) {
+    pub(crate) fn judge_with(&mut self, judge: Judge) {
         self.judge = Some(judge);
     }
 

@@ -42,12 +42,12 @@ pub(super) struct AdversaryScheduler {
 }
 
 impl AdversaryScheduler {
-    pub fn has_adversary(&self) -> bool {
+    pub(crate) fn has_adversary(&self) -> bool {
         self.adversary.is_some()
     }
 
     /// Drops the picks that are left, so that the adversary plans again.
-    pub fn discard_plan(&mut self) {
+    pub(crate) fn discard_plan(&mut self) {
         self.plan.clear();
     }
 }

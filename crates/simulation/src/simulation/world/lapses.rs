@@ -32,7 +32,7 @@ pub(super) struct Lapses {
 }
 
 impl Lapses {
-    pub fn is_empty(&self) -> bool {
+    pub(super) fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
 

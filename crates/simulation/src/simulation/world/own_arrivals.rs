@@ -11,11 +11,11 @@ pub(super) struct OwnArrivals(BTreeMap<u32, u64>);
 
 impl OwnArrivals {
     /// Returns the time before which the adversary must not let message `id` arrive, in µs.
-    pub fn get(&self, id: u32) -> u64 {
+    pub(super) fn get(&self, id: u32) -> u64 {
         self.0.get(&id).copied().unwrap_or(0)
     }
 
-    pub fn set(&mut self, id: u32, at: u64, now: u64) {
+    pub(super) fn set(&mut self, id: u32, at: u64, now: u64) {
         while self.0.first_key_value().is_some_and(|(_, at)| *at < now) {
             self.0.pop_first();
         }
@@ -23,12 +23,12 @@ impl OwnArrivals {
     }
 
     /// Records that a fault delays message `id` by `delay_us`.
-    pub fn postpone(&mut self, id: u32, delay_us: u64, now: u64) {
+    pub(crate) fn postpone(&mut self, id: u32, delay_us: u64, now: u64) {
         self.set(id, self.get(id).max(now) + delay_us, now);
     }
 
     /// Records that the network itself lets message `id` arrive by `at`.
-    pub fn bring_forward(&mut self, id: u32, at: u64) {
+    pub(crate) fn bring_forward(&mut self, id: u32, at: u64) {
         self.0.entry(id).and_modify(|own| *own = at.min(*own));
     }
 }

@@ -15,7 +15,6 @@ const PROGRAM_WRITE_US: u64 = 50_000;
 
 /// An assumption about time. Only liveness depends on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TimingAssumption {
     /// Timeouts are long compared with the delays of messages.
     LongTimeouts,
@@ -47,7 +46,6 @@ impl TimingAssumption {
 
 /// An assumption about time that a scenario breaks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TimingBreach {
     /// The assumption that does not hold.
     pub assumption: TimingAssumption,

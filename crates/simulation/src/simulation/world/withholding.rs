@@ -69,7 +69,7 @@ pub(super) struct Withholding {
 }
 
 impl Withholding {
-    pub fn is_active(&self) -> bool {
+    pub(crate) fn is_active(&self) -> bool {
         self.active
     }
 
@@ -83,7 +83,7 @@ impl Withholding {
         self.messages.clear();
     }
 
-    pub fn stop(&mut self, now: u64) {
+    pub(super) fn stop(&mut self, now: u64) {
         self.active = false;
         self.has_moved_gst = false;
         self.messages.clear();
@@ -93,7 +93,7 @@ impl Withholding {
     }
 
     /// Returns the time until which message `id` is withheld, in µs, or `None` if it is not withheld at `now`.
-    pub fn until(&self, id: u32, now: u64) -> Option<u64> {
+    pub(crate) fn until(&self, id: u32, now: u64) -> Option<u64> {
         Some(self.find(id)?.until).filter(|until| *until > now)
     }
 
@@ -112,7 +112,7 @@ impl Withholding {
     }
 
     /// Withholds no message beyond `deadline`, in µs.
-    pub fn limit_to(&mut self, deadline: u64) {
+    pub(crate) fn limit_to(&mut self, deadline: u64) {
         for message in &mut self.messages {
             message.until = message.until.min(deadline);
         }

@@ -28,7 +28,6 @@ const VERTICAL_COST: f64 = 2.5;
 
 /// The positioned text beside a message.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Label {
     pub area: Rect,
     pub lines: Vec<String>,
@@ -46,7 +45,7 @@ pub(super) struct Labeller<'a> {
 }
 
 impl<'a> Labeller<'a> {
-    pub fn new(gutter: &'a Gutter, flow: &'a Flow, mut occupied: Vec<Rect>) -> Labeller<'a> {
+    pub(super) fn new(gutter: &'a Gutter, flow: &'a Flow, mut occupied: Vec<Rect>) -> Labeller<'a> {
         occupied.extend(flow.marks.iter().map(|mark| mark.area));
         Labeller { gutter, flow, occupied, path_points: None }
     }
@@ -56,7 +55,7 @@ impl<'a> Labeller<'a> {
     }
 
     /// Places a caption at the cheapest free location, and marks that as occupied. Returns `None` if there is none.
-    pub fn place(&mut self, caption: &Caption) -> Option<Label> {
+    pub(crate) fn place(&mut self, caption: &Caption) -> Option<Label> {
         let font = self.gutter.font;
         let flow = self.flow;
         let mut wrappings = wrappings(&caption.text, font);

@@ -47,7 +47,6 @@ const NAME_PADDING: f64 = 6.0;
 
 /// The positioned icon of a moving message.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Mark {
     /// The message's ID, if a click can open its details.
     pub id: Option<u32>,

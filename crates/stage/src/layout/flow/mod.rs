@@ -39,7 +39,6 @@ const MIN_LOSS_FRACTION: f64 = 0.6;
 
 /// What a path represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum WayKind {
     /// A network link, drawn whether or not it carries a message.
     Link,
@@ -51,7 +50,6 @@ pub enum WayKind {
 
 /// How a path ends.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum End {
     Open,
     Arrowhead,
@@ -63,7 +61,6 @@ pub enum End {
 
 /// A path that is drawn from one row to another.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Way {
     pub arc: Arc,
     pub kind: WayKind,
@@ -81,7 +78,6 @@ impl Way {
 
 /// The layout of everything that moves. The fields are in painting order.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Flow {
     /// The nodes that the beat is about.
     pub highlighted: Vec<Rect>,

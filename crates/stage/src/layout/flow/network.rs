@@ -20,7 +20,6 @@ const RELEASE_PROGRESS: f64 = 0.86;
 
 /// The ring around a node that shrinks until the node times out. All rings have one scale, so the shortest ends first.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Timer {
     pub node: NodeId,
     pub disc: Rect,

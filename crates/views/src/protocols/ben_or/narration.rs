@@ -12,7 +12,7 @@ const SHARED_COIN_STEP: RuleUsage = RuleUsage::Estimate("the shared coin shows {
 const SHARED_COIN_TEXT: &str =
     "{from} {has} seen no value among the proposals. So {it} take{s} {0} from the coin that all nodes share.";
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[
         (
             "Report",

@@ -13,7 +13,7 @@ use consensus_simulation::simulation::World;
 use indexmap::IndexMap;
 
 /// The variables of a node that are recorded, by their names in the protocol.
-pub const VARIABLES: [&str; 6] = ["k", "x", "proposal", "decided", "proposed 0", "proposed 1"];
+pub(crate) const VARIABLES: [&str; 6] = ["k", "x", "proposal", "decided", "proposed 0", "proposed 1"];
 // Indexes into `VARIABLES`.
 const ROUND: usize = 0;
 const ESTIMATE: usize = 1;

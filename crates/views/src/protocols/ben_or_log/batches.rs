@@ -23,7 +23,7 @@ const PAGE_LEGEND: &str = "Nodes vote each batch of commands in or out; dashed m
 const MAX_BATCHES_WITH_OWNER: usize = 3;
 
 /// Returns the progress of all nodes, or only that of `viewer` if one is given.
-pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
+pub(super) fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     // The legend's names for the acknowledgement symbol and the vote symbol.
     let votes = ["batches without commands", "vote or proposal"];
     Some(OpenWork { votes, ..OpenWork::with_chips(world, viewer, TITLE, [FIGURE_LEGEND, PAGE_LEGEND], node_progress) })

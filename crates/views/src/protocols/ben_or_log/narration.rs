@@ -10,7 +10,7 @@ use crate::protocols::narration::*;
 use consensus_protocols::protocol::FieldValue;
 use consensus_protocols::protocols::ben_or_log::pseudocode as rule;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[
         (
             "Batch",
@@ -59,7 +59,7 @@ const fn round_phrase(name: &'static str, sentence: &'static str) -> Phrase {
 
 /// Returns the key fields for a message's label. `Batch` lists its commands, and later messages identify each batch by
 /// the node that owns it.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Batch" => Some(vec![sent.commands().unwrap_or_else(|| "empty".to_owned())]),
         "Echo" | "Union" => Some(vec![format!("passes on the {}", describe_batches(sent.within("batches", "of"))?)]),
@@ -76,7 +76,7 @@ pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
 }
 
 /// Sums up the votes or proposals on all batches, as in "all in" or "n1’s out".
-pub fn vote(sent: &Labelled<'_>) -> Option<String> {
+pub(crate) fn vote(sent: &Labelled<'_>) -> Option<String> {
     // Only votes and proposals have a round.
     sent.field("round")?;
     let [included, excluded] = ["in", "out"].map(|vote| owners_with_vote(sent, vote));

@@ -10,7 +10,7 @@ use consensus_protocols::protocol::{Datum, NodeSet};
 use consensus_protocols::protocols::ben_or_log::{BenOrLog, Message, Step};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
-pub fn message(sent: &Sent<'_>) -> Option<Speech> {
+pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     let to = sent.to();
     Some(Speech::new(match sent.message::<BenOrLog>()? {
         Message::Step(step) if step.number == 1 && sent.contents.commands.is_empty() => {
@@ -26,7 +26,6 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
         }
         Message::Decided { epoch, .. } => format!("tells {to} that epoch {epoch} is decided, with {}", sent.commands()),
         Message::Status { epoch, .. } => format!("tells {to} which step it has reached in epoch {epoch}"),
-        _ => return None,
     }))
 }
 
@@ -46,7 +45,7 @@ fn describe_votes(step: &Step) -> String {
 }
 
 /// Returns the label and the display format of the message field `name`.
-pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
+pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     let label = match name {
         "commands" => return Some(("Commands", FieldKind::Commands)),
         "epoch" => "Epoch",
@@ -64,7 +63,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
 }
 
 /// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
-pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
+pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum.number()) {
         ("epoch", Some(epoch)) => format!("Its open epoch is {epoch}."),
         ("step", Some(0)) => "It has not begun that epoch.".to_owned(),

@@ -24,7 +24,7 @@ pub(super) struct Deliveries {
 
 impl Deliveries {
     /// Reads the deliveries of each node.
-    pub fn new(nodes: impl Iterator<Item = impl Iterator<Item = Command>>) -> Deliveries {
+    pub(super) fn new(nodes: impl Iterator<Item = impl Iterator<Item = Command>>) -> Deliveries {
         let mut messages = IndexSet::new();
         let mut orders: Vec<Vec<usize>> =
             nodes.map(|commands| commands.map(|command| messages.insert_full(command).0).collect()).collect();
@@ -33,17 +33,17 @@ impl Deliveries {
     }
 
     /// Returns the number of messages that some node has delivered.
-    pub fn total(&self) -> usize {
+    pub(crate) fn total(&self) -> usize {
         self.messages.len()
     }
 
     /// Returns the number of messages that `node` has delivered.
-    pub fn count(&self, node: NodeId) -> usize {
+    pub(super) fn count(&self, node: NodeId) -> usize {
         self.orders[node.index()].len()
     }
 
     /// Returns the distinct delivery orders of `nodes`, restricted to the messages that all of them have delivered.
-    pub fn common_orders(&self, nodes: &[NodeId]) -> Vec<Vec<usize>> {
+    pub(crate) fn common_orders(&self, nodes: &[NodeId]) -> Vec<Vec<usize>> {
         let is_common = |message: usize| nodes.iter().all(|node| self.ranks[node.index()][message].is_some());
         let common: Vec<bool> = (0..self.total()).map(is_common).collect();
         let mut orders: Vec<Vec<usize>> = Vec::new();
@@ -58,7 +58,7 @@ impl Deliveries {
 
     /// Counts the pairs of messages that all `nodes` have delivered. Returns (pairs whose order differs between nodes,
     /// all pairs).
-    pub fn pairs(&self, nodes: &[NodeId]) -> (usize, usize) {
+    pub(crate) fn pairs(&self, nodes: &[NodeId]) -> (usize, usize) {
         let common = self.common_orders(nodes).into_iter().next().unwrap_or_default();
         let mut inverted = 0;
         let mut total = 0;
@@ -74,7 +74,7 @@ impl Deliveries {
     }
 
     /// Returns the latest inversion between the first two nodes that have one.
-    pub fn inversion(&self, label: impl Fn(Command) -> Label) -> Option<Inversion> {
+    pub(crate) fn inversion(&self, label: impl Fn(Command) -> Label) -> Option<Inversion> {
         let all = NodeId::all(self.orders.len());
         for node in all.clone() {
             for other in all.clone().skip(node.index() + 1) {

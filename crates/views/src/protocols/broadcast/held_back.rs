@@ -27,7 +27,6 @@ pub struct Name {
 
 /// The messages that one node holds back.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct HeldBack {
     pub node: NodeId,
     /// The number of messages that the node has delivered.

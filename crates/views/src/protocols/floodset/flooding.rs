@@ -7,13 +7,13 @@ use consensus_protocols::protocol::{NodeId, Value};
 use consensus_simulation::simulation::{Event, EventKind};
 
 /// The variables of a node that are recorded, by their names in the protocol.
-pub const VARIABLES: [&str; 5] = ["proposal", "instance", "round", "W", "decided"];
+pub(crate) const VARIABLES: [&str; 5] = ["proposal", "instance", "round", "W", "decided"];
 // Indexes into `VARIABLES`.
 const PROPOSAL: usize = 0;
 const INSTANCE: usize = 1;
 const ROUND: usize = 2;
 const KNOWN: usize = 3;
-pub const DECIDED: usize = 4;
+pub(crate) const DECIDED: usize = 4;
 
 /// The value of `Event::aux` that marks a `Start` event as a restart.
 const RESTART: u8 = 1;
@@ -45,21 +45,21 @@ pub(super) struct Flooding {
 }
 
 impl Flooding {
-    pub fn learned(&self, value: Value) -> Option<Learned> {
+    pub(crate) fn learned(&self, value: Value) -> Option<Learned> {
         self.learned.iter().copied().find(|learned| learned.value == value)
     }
 
-    pub fn rounds_begun(&self) -> u64 {
+    pub(crate) fn rounds_begun(&self) -> u64 {
         self.round_starts.len() as u64
     }
 
     /// Returns the number of completed rounds. The latest round is in progress until the node decides.
-    pub fn rounds_ended(&self) -> u64 {
+    pub(crate) fn rounds_ended(&self) -> u64 {
         if self.decided { self.rounds_begun() } else { self.rounds_begun().saturating_sub(1) }
     }
 
     /// Updates the history with the node's next state, which `event` produced.
-    pub fn record(&mut self, state: &NodeState, event: &Event) {
+    pub(super) fn record(&mut self, state: &NodeState, event: &Event) {
         self.crashed |= event.kind == EventKind::Start && event.aux == RESTART;
         if self.crashed {
             return;
@@ -81,12 +81,12 @@ impl Flooding {
     }
 
     /// Returns whether its set has `value` at the end of `round`, or by now if the round is not over.
-    pub fn knows(&self, value: Value, round: u64) -> bool {
+    pub(crate) fn knows(&self, value: Value, round: u64) -> bool {
         self.learned(value).is_some_and(|learned| learned.round <= round) || self.pending_proposal() == Some(value)
     }
 
     /// Returns the value that it will add to its set when round 1 begins.
-    pub fn pending_proposal(&self) -> Option<Value> {
+    pub(crate) fn pending_proposal(&self) -> Option<Value> {
         if self.round_starts.is_empty() { self.proposal } else { None }
     }
 }

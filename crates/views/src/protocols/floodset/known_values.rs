@@ -14,7 +14,7 @@ use consensus_protocols::protocol::{NodeId, NodeSet, Value};
 use consensus_protocols::protocols::floodset::variant::{Broken, VARIANTS};
 use consensus_simulation::sorting::CompactSort;
 
-pub use super::flooding::VARIABLES;
+pub(crate) use super::flooding::VARIABLES;
 
 // Bounds on the number of rounds for which the table makes room.
 const MIN_ROUNDS: u64 = 2;

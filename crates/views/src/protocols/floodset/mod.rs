@@ -4,7 +4,7 @@
 //! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
 //! are not set here keep the defaults of `neutral::VIEW`.
 
-pub mod concealment;
+pub(crate) mod concealment;
 mod flooding;
 pub mod known_values;
 mod narration;

@@ -9,7 +9,7 @@ use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_protocols::protocols::floodset::pseudocode as rule;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[(
         "Flood",
         phrase(
@@ -41,6 +41,6 @@ pub const NARRATION: Narration = Narration {
 };
 
 /// Returns the key field for a message's label: its set of values, in braces.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     Some(vec![format!("{{{}}}", sent.commands().unwrap_or_default())])
 }

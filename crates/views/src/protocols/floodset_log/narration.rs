@@ -9,7 +9,7 @@ use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_protocols::protocols::floodset_log::pseudocode as rule;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[(
         "Flood",
         phrase(
@@ -29,6 +29,6 @@ pub const NARRATION: Narration = Narration {
 };
 
 /// Returns the key fields for a message's label: its round, and its set of commands in braces.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     Some(vec![format!("round {}", sent.number("round")?), format!("{{{}}}", sent.commands().unwrap_or_default())])
 }

@@ -9,7 +9,7 @@ use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_protocols::protocols::lamport::pseudocode as rule;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[(
         "Data",
         phrase(
@@ -54,7 +54,7 @@ pub const NARRATION: Narration = Narration {
 
 /// Returns the key fields for a message's label: the sort key of a broadcast, or the timestamp of an acknowledgement
 /// and the origin of the acknowledged message.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     let time = sent.number("t")?;
     let sender = sent.from;
     Some(match sent.commands() {

@@ -23,7 +23,7 @@ const BROKEN_VARIANT_LEGEND: &str =
     "After the line comes each node’s queue. Each message has its timestamp and its sender.";
 
 /// Returns the queues of all nodes, or only that of `viewer` if one is given.
-pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
+pub(super) fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     let legends =
         if is_broken_variant(world.scenario()) { [BROKEN_VARIANT_LEGEND; 2] } else { [FIGURE_LEGEND, PAGE_LEGEND] };
     Some(OpenWork::with_chips(world, viewer, TITLE, legends, node_queue))

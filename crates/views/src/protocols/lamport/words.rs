@@ -8,7 +8,7 @@ use consensus_protocols::protocol::Datum;
 use consensus_protocols::protocols::lamport::{Lamport, Message};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
-pub fn message(sent: &Sent<'_>) -> Option<Speech> {
+pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     let to = sent.to();
     Some(Speech::new(match sent.message::<Lamport>()? {
         Message::Data { time, .. } => {
@@ -19,12 +19,11 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
         }
         Message::Status { taken: 0, .. } => format!("tells {to} that it has processed none of its messages"),
         Message::Status { taken, .. } => format!("tells {to} that it has processed its messages up to number {taken}"),
-        _ => return None,
     }))
 }
 
 /// Returns the label and the display format of the message field `name`.
-pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
+pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     let label = match name {
         "t" => "Timestamp",
         "number" => "Number among its sender’s messages",
@@ -37,7 +36,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
 }
 
 /// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
-pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
+pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     match name {
         "clock" => Some(format!("Its logical clock is {}.", datum.number()?)),
         _ => broadcast::words::variable(name, datum, node),

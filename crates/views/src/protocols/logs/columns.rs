@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 /// A smaller capacity is rounded up to this number of columns.
-pub const MIN_CAPACITY: u64 = 3;
+pub(crate) const MIN_CAPACITY: u64 = 3;
 /// The number of tiles that a long log keeps, unless a third of its capacity is more.
 const MIN_TILES: u64 = 3;
 /// The number of stripes that fit into a column at their preferred width.
@@ -13,7 +13,7 @@ pub const STRIPES_PER_COLUMN: u64 = 6;
 
 /// Returns the number of entries for which a log of this length reserves space. It grows in steps, so that the log
 /// visibly gets longer between two changes of scale.
-pub fn reserved_length(length: u64) -> u64 {
+pub(crate) fn reserved_length(length: u64) -> u64 {
     let mut reserved = 8;
     while reserved <= length {
         reserved += reserved / 2;
@@ -23,7 +23,7 @@ pub fn reserved_length(length: u64) -> u64 {
 
 /// Returns the number of tiles for a log of `length` entries in a space of `capacity` columns. The tiles give way to
 /// stripes as the log grows. One column always stays free, for the next entry or for stripes.
-pub fn tile_count(length: u64, capacity: u64) -> u64 {
+pub(crate) fn tile_count(length: u64, capacity: u64) -> u64 {
     if length < capacity {
         return length;
     }
@@ -34,7 +34,7 @@ pub fn tile_count(length: u64, capacity: u64) -> u64 {
 
 /// Returns up to `count` indexes in ascending order: the last one of `tail`, then the `pinned` ones in their order, and
 /// then the newest of the rest.
-pub fn select(tail: RangeInclusive<u64>, count: u64, pinned: &[u64]) -> Vec<u64> {
+pub(crate) fn select(tail: RangeInclusive<u64>, count: u64, pinned: &[u64]) -> Vec<u64> {
     let mut newest = tail.rev();
     let mut selected = BTreeSet::new();
     for index in newest.next().into_iter().chain(pinned.iter().copied()).chain(newest) {

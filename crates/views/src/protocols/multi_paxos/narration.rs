@@ -8,7 +8,7 @@ use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_protocols::protocols::multi_paxos::pseudocode as rule;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[("Prepare", PREPARE), ("Accept", Phrase { reply: "accept{s} {what}", ..LOG })],
     reasons: &[
         told(rule::REFUSE_PREPARE, RuleUsage::Rejection, HIGHER_BALLOT),
@@ -44,7 +44,7 @@ pub const NARRATION: Narration = Narration {
 };
 
 /// Returns the key fields for a message's label: the slot of `Accept` and `Accepted`, or the promised ballot of `Nack`.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Accept" => Some(vec![format!("{} in slot {}", sent.commands()?, sent.number("slot")?)]),
         "Accepted" => Some(vec![format!("slot {}", sent.number("slot")?)]),

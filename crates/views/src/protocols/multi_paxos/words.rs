@@ -11,7 +11,7 @@ use consensus_protocols::protocols::multi_paxos::{MultiPaxos, MultiPaxosMessage}
 const LEADER: (NodeRole, &str) = (NodeRole::Leader, "leader");
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
-pub fn message(sent: &Sent<'_>) -> Option<Speech> {
+pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     use MultiPaxosMessage::*;
     let to = sent.to();
     let ballot = sent.contents.epoch;
@@ -43,7 +43,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
 }
 
 /// Returns the label and the display format of the message field `name`.
-pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
+pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
         "bal" => ("Ballot", Plain),
@@ -61,7 +61,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
 }
 
 /// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
-pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
+pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("maxBal", _) => paxos::words::promise(datum),
         ("accepted", _) => neutral::log(node, "log"),

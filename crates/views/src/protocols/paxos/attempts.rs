@@ -11,8 +11,6 @@ use ballots::Ballots;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use std::rc::Rc;
 
-/// The variables of a node that the table shows, by their names in the paper.
-pub const VARIABLES: [&str; 7] = ["proposal", "maxBal", "maxVBal", "maxVal", "ballot", "phase", "decided"];
 /// All variables that are recorded.
 pub(super) const RECORDED: [&str; 8] =
     ["proposal", "maxBal", "maxVBal", "maxVal", "ballot", "phase", "decided", "promises"];

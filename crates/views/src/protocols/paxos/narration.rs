@@ -8,7 +8,7 @@ use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_protocols::protocols::paxos::pseudocode as rule;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[
         ("Prepare", PREPARE),
         (
@@ -50,7 +50,7 @@ pub const NARRATION: Narration = Narration {
 };
 
 /// Returns the key fields for a message's label: the accepted value of `Promise`, or the promised ballot of `Nack`.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     let text = match (sent.kind, sent.number("maxVBal")) {
         ("Promise", Some(ballot)) => format!("has {} from ballot {ballot}", sent.commands()?),
         ("Promise", None) => "no value".to_owned(),

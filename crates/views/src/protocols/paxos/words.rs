@@ -81,7 +81,7 @@ pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<
 // Labels in the table of ballots.
 pub const PROMISED: &str = "promised";
 pub const ACCEPTED: &str = "accepted";
-pub const HAS_NOTHING: &str = "had no value";
+const HAS_NOTHING: &str = "had no value";
 pub const HAD: &str = "had";
 pub const ATTEMPT: &str = "ballot";
 pub const BY: &str = "by";

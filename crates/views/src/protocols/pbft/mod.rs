@@ -63,7 +63,6 @@ fn message(sent: &Sent<'_>) -> Option<Speech> {
             Speech::new(format!("tells {to} that it has executed up to sequence number {executed}"))
         }
         Message::Executed { .. } => Speech::new(format!("helps {to} catch up, with {commands}")),
-        _ => return None,
     })
 }
 

@@ -10,7 +10,7 @@ use consensus_protocols::protocol::{Command, FieldValue};
 use consensus_protocols::protocols::pbft::pseudocode as rule;
 use indexmap::IndexSet;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[
         (
             "PRE-PREPARE",
@@ -78,7 +78,7 @@ pub const NARRATION: Narration = Narration {
 /// Returns the key fields for a message's label: the command and its sequence number or, in a view change, the prepared
 /// commands. Fields have the paper's names: `v` is the view, `n` the sequence number, `m` a command, `P` the prepared
 /// set, and `V` the VIEW-CHANGE messages.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     let prepared: IndexSet<Command> = match sent.kind {
         "REQUEST" => return Some(vec![format!("{}, passed on", sent.commands()?)]),
         "VIEW-CHANGE" => distinct_commands(sent.within("P", "m")),

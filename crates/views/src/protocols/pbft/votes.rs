@@ -29,7 +29,7 @@ const FULL_NAME: usize = 0;
 const SHORT_NAME: usize = 1;
 
 /// Returns the votes of all replicas, or only those of `viewer` if one is given.
-pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
+pub(super) fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
     let config = Pbft::configure(&world.scenario().setup()).ok()?;
     let is_visible = |node| viewer.is_none_or(|viewer| viewer == node);
     let pending_number = |node| twin_state::<Pbft>(world, node, FIRST_TWIN)?.open().map(|(number, _)| number);

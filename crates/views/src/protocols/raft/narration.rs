@@ -14,7 +14,7 @@ const NEWER_LOG: &str = "{its} log{plural} {is} more up to date than {to}’s";
 const HEARS_LEADER: &str = "{it} still believe{s} that {0} leads";
 const LEASE: &str = "a leader’s lease may rely on {them}";
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[
         (
             "PreVote",
@@ -80,7 +80,7 @@ pub const NARRATION: Narration = Narration {
 
 /// Returns the key fields for a message's label, such as a candidate's last log entry or the index of appended entries.
 /// Rejections get `None`, which selects the generic label.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     if sent.contents.purpose == Purpose::Refuse {
         return None;
     }

@@ -11,7 +11,7 @@ use consensus_protocols::protocols::raft::{Raft, RaftMessage};
 const LEADER: (NodeRole, &str) = (NodeRole::Leader, "leader");
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
-pub fn message(sent: &Sent<'_>) -> Option<Speech> {
+pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     use RaftMessage::*;
     let to = sent.to();
     Some(match *sent.message::<Raft>()? {
@@ -58,7 +58,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
 }
 
 /// Returns the label and the display format of the message field `name`.
-pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
+pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
         "term" => ("Term", Plain),
@@ -85,7 +85,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
 }
 
 /// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
-pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
+pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("currentTerm", Datum::Number(term)) => format!("It is in term {term}."),
         ("votedFor", Datum::Node(voted)) if *voted == node.id => "It has voted for itself in this term.".to_owned(),

@@ -10,7 +10,7 @@ use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_protocols::protocols::sequencer::pseudocode as rule;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[
         (
             "Request",
@@ -43,7 +43,7 @@ pub const NARRATION: Narration = Narration {
 };
 
 /// Returns the key fields for a message's label. `Order` shows the sequence number that it assigns.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Order" => Some(vec![format!("{} as no. {}", sent.commands()?, sent.number("seqnum")?)]),
         _ => broadcast::words::label(sent),

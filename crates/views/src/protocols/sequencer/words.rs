@@ -8,7 +8,7 @@ use consensus_protocols::protocol::NodeRole;
 use consensus_protocols::protocols::sequencer::{Message, Sequencer};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
-pub fn message(sent: &Sent<'_>) -> Option<Speech> {
+pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     let to = sent.to();
     let name = broadcast::words::quoted(sent);
     Some(match sent.message::<Sequencer>()? {
@@ -21,6 +21,6 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
 }
 
 /// Returns the label and the display format of the message field `name`.
-pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
+pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     if name == "seqnum" { Some(("Sequence number", FieldKind::Plain)) } else { broadcast::words::field(name) }
 }

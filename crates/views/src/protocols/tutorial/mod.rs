@@ -6,7 +6,7 @@
 mod primary_backup;
 mod view;
 
-pub use view::VIEW;
+pub(super) use view::VIEW;
 
 mod tests {
     use super::primary_backup;

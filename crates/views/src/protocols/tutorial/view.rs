@@ -5,7 +5,7 @@ use crate::protocols::facts::FieldKind;
 use crate::protocols::narration::*;
 use crate::protocols::{ProtocolView, neutral};
 
-pub const VIEW: ProtocolView = ProtocolView {
+pub(crate) const VIEW: ProtocolView = ProtocolView {
     id: "primary-backup",
     field: |name| match name {
         "position" => Some(("Position", FieldKind::Plain)),

@@ -8,7 +8,7 @@ use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_protocols::protocols::vr::pseudocode as rule;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[
         (
             "STARTVIEWCHANGE",
@@ -59,7 +59,7 @@ pub const NARRATION: Narration = Narration {
 };
 
 /// Returns the key fields for a message's label: the op-number `n` of `PREPARE` and `PREPAREOK`.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "PREPARE" => Some(vec![format!("{} as op {}", sent.commands()?, sent.number("n")?)]),
         "PREPAREOK" => Some(vec![format!("op {}", sent.number("n")?)]),

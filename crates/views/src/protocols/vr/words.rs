@@ -11,7 +11,7 @@ use consensus_protocols::protocols::vr::{Vr, VrMessage};
 const PRIMARY: (NodeRole, &str) = (NodeRole::Leader, "primary");
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
-pub fn message(sent: &Sent<'_>) -> Option<Speech> {
+pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     use VrMessage::*;
     let to = sent.to();
     // The fields have the paper's names: `v` is the view, `n` the op-number and `k` the commit-number.
@@ -40,7 +40,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
 }
 
 /// Returns the label and the display format of the message field `name`.
-pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
+pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
         "v" => ("View", Plain),
@@ -56,7 +56,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
 }
 
 /// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
-pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
+pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("view-number", Datum::Number(view)) => match node.world.cluster().role(node.id)? {
             NodeRole::Electing => format!("It takes part in the change to view {view}."),

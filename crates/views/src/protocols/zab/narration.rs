@@ -13,7 +13,7 @@ use consensus_protocols::protocols::zab::pseudocode as rule;
 use consensus_simulation::simulation::World;
 use consensus_simulation::trace::TraceMessage;
 
-pub const NARRATION: Narration = Narration {
+pub(crate) const NARRATION: Narration = Narration {
     phrases: &[
         // Notifications are narrated through `voting` below, so they need no sentence.
         ("Notification", phrase(MessageRole::Call, "{kind}", "", "")),
@@ -129,7 +129,7 @@ pub(super) fn has_fewer_losses(world: &World, voter: NodeId, message: &TraceMess
 }
 
 /// Returns the key fields for a message's label: the candidate of a vote, or the zxid (id) of a transaction.
-pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
+pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     let text = match sent.kind {
         "Notification" => vote(sent)?,
         "PROPOSE" => format!("{} as zxid {}", sent.commands()?, sent.text("zxid")?),
@@ -140,7 +140,7 @@ pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
 }
 
 /// Returns the candidate of a notification in an election, as in "for n4".
-pub fn vote(sent: &Labelled<'_>) -> Option<String> {
+pub(crate) fn vote(sent: &Labelled<'_>) -> Option<String> {
     let candidate = sent.text("leader")?;
     (sent.contents.purpose == Purpose::AskToLead).then(|| format!("for {candidate}"))
 }

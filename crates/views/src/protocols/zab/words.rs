@@ -8,7 +8,7 @@ use consensus_protocols::protocol::{Datum, NodeRole};
 use consensus_protocols::protocols::zab::{Body, Mode, Sync, Zab, ZabMessage, Zxid};
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
-pub fn message(sent: &Sent<'_>) -> Option<Speech> {
+pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     let to = sent.to();
     let body = match sent.message::<Zab>()? {
         ZabMessage::Notification { mode: Mode::Looking, round, vote, .. } => {
@@ -62,7 +62,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
 }
 
 /// Returns the label and the display format of the message field `name`.
-pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
+pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
         "leader" => ("It votes for", Plain),
@@ -84,7 +84,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
 }
 
 /// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
-pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
+pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("acceptedEpoch", Datum::Number(0)) => "It has promised no epoch.".to_owned(),
         ("acceptedEpoch", Datum::Number(epoch)) => format!("It has promised to reject epochs below {epoch}."),

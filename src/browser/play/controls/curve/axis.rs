@@ -21,7 +21,7 @@ const TARGET_MARGIN: f64 = 8.0;
 
 /// Maps times to x coordinates.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Axis {
+pub(super) struct Axis {
     /// The time at the right end, in µs.
     pub span: u64,
     pub width: f64,
@@ -29,11 +29,11 @@ pub struct Axis {
 }
 
 impl Axis {
-    pub fn x(self, time_us: u64) -> f64 {
+    pub(super) fn x(self, time_us: u64) -> f64 {
         time_us as f64 / self.span as f64 * self.width
     }
 
-    pub fn text_width(self, text: &str) -> f64 {
+    pub(super) fn text_width(self, text: &str) -> f64 {
         self.char_width * text.len() as f64
     }
 
@@ -116,7 +116,7 @@ impl LabelRow {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct AnnotationsProps {
+pub(super) struct AnnotationsProps {
     pub axis: Axis,
     /// The newest first.
     pub outages: Vec<Outage>,
@@ -136,7 +136,7 @@ pub struct AnnotationsProps {
 /// Draws the scale, the outages and the event markers, with as many labels as fit. The GST and the outages are labelled
 /// first, then the intervals of network trouble, and then the events.
 #[component]
-pub fn Annotations(props: &AnnotationsProps) -> Html {
+pub(super) fn Annotations(props: &AnnotationsProps) -> Html {
     const MARKER_HALF_WIDTH: f64 = 5.0;
     const ELECTION_SPACING: f64 = 13.0;
     let AnnotationsProps { outages, intervals, gst, marks, past_count, .. } = props;

@@ -30,7 +30,7 @@ use yew::prelude::*;
 const CLUSTER_SIZES: [u8; 9] = [1, 2, 3, 4, 5, 7, 9, 15, 25];
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct PanelProps {
+pub(super) struct PanelProps {
     pub title: &'static str,
     /// Whether the panel links to the overview map of protocols and network models.
     #[prop_or_default]
@@ -41,7 +41,7 @@ pub struct PanelProps {
 /// Renders a panel that takes the focus when it mounts and closes on Escape. Give each panel its own key, so that
 /// switching panels mounts a new one and moves the focus.
 #[component]
-pub fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -> Html {
+pub(super) fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -> Html {
     let cx = use_app_context();
     let node = use_node_ref();
     use_first_focus(&node);
@@ -86,7 +86,7 @@ fn card(
     }
 }
 
-pub fn protocol_panel(cx: &AppContext, scenario: &Scenario) -> Html {
+pub(super) fn protocol_panel(cx: &AppContext, scenario: &Scenario) -> Html {
     let protocol = |info: &'static AnyProtocol| {
         let change_scenario = move |scenario: &Scenario| setup::first_run(scenario, info);
         let content = html! {
@@ -130,7 +130,7 @@ fn workbench_destination(cx: &AppContext) -> Destination {
     }
 }
 
-pub fn size_panel(cx: &AppContext, world: &World) -> Html {
+pub(super) fn size_panel(cx: &AppContext, world: &World) -> Html {
     let scenario: &Scenario = world.scenario();
     let size_card = |nodes: u8| {
         let change_scenario = move |scenario: &Scenario| setup::resized(scenario, nodes);
@@ -167,7 +167,7 @@ fn add_node(cx: &AppContext, command: String) {
     }
 }
 
-pub fn model_panel(cx: &AppContext, scenario: &Scenario, status: Option<&NetworkStatus>) -> Html {
+pub(super) fn model_panel(cx: &AppContext, scenario: &Scenario, status: Option<&NetworkStatus>) -> Html {
     let model_card = |model: Model| {
         let [summary, promises @ ..] = words::promises(model);
         let change_scenario = move |scenario: &Scenario| setup::with_model(scenario, model);

@@ -9,10 +9,10 @@ use std::ops::RangeInclusive;
 use yew::prelude::*;
 
 /// A change to the draft of the scenario.
-pub type Edit = Box<dyn FnOnce(&mut Scenario)>;
+pub(super) type Edit = Box<dyn FnOnce(&mut Scenario)>;
 
 /// Renders fields with the values of `draft`.
-pub struct Form<'a> {
+pub(super) struct Form<'a> {
     pub draft: &'a Scenario,
     pub conflict: Option<&'a Conflict>,
     pub on_edit: Callback<Edit>,
@@ -51,7 +51,7 @@ impl Form<'_> {
         }
     }
 
-    pub fn number(
+    pub(super) fn number(
         &self,
         label: &str,
         format: NumberFormat,
@@ -61,7 +61,7 @@ impl Form<'_> {
         self.field(field::number(label, format, value, self.setter(set)))
     }
 
-    pub fn range(
+    pub(super) fn range(
         &self,
         label: &str,
         format: NumberFormat,
@@ -72,7 +72,7 @@ impl Form<'_> {
     }
 
     /// Renders a field for whole milliseconds. `us` and the argument of `set` are in microseconds.
-    pub fn time(
+    pub(super) fn time(
         &self,
         label: &str,
         limits_ms: RangeInclusive<u64>,
@@ -83,12 +83,12 @@ impl Form<'_> {
         self.number(label, format, us / 1000, move |scenario, ms| set(scenario, ms * 1000))
     }
 
-    pub fn percent(&self, label: &str, ppm: u32, set: fn(&mut Scenario, u32)) -> Html {
+    pub(super) fn percent(&self, label: &str, ppm: u32, set: fn(&mut Scenario, u32)) -> Html {
         self.number(label, NumberFormat::PERCENT, ppm.into(), move |scenario, ppm| set(scenario, ppm as u32))
     }
 
     /// Renders a drop-down menu. `choose` receives the index of the selected option.
-    pub fn select(
+    pub(super) fn select(
         &self,
         label: &str,
         names: &[&str],

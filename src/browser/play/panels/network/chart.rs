@@ -19,12 +19,12 @@ const FLOOR_US: u64 = 1000;
 const LABEL_HEIGHT: f64 = 15.0;
 
 #[derive(PartialEq, Properties)]
-pub struct ChartProps {
+pub(super) struct ChartProps {
     pub chart: TimingChart,
 }
 
 #[component]
-pub fn Chart(ChartProps { chart }: &ChartProps) -> Html {
+pub(super) fn Chart(ChartProps { chart }: &ChartProps) -> Html {
     let run = use_run();
     let area = use_node_ref();
     let (width, height) = dom::use_size(&area);

@@ -175,7 +175,7 @@ fn the_built_in_rules_can_be_added_one_by_one() {
         (broken("raft", "acknowledge-before-fsync", CommitsAreDurable::default()), "Commits are durable", " commits "),
         (broken("raft", "truncate-unconditionally", CommitsAreDurable::default()), "Commits are durable", " loses "),
         (
-            broken("raft", "truncate-unconditionally", CommittedEntriesStay::default()),
+            broken("raft", "truncate-unconditionally", CommittedEntriesStay),
             "Committed entries stay",
             " removes ",
         ),

@@ -31,7 +31,7 @@ const POSITIONAL_FIELDS: &[(&str, &[&str])] = &[
 ];
 
 /// A scenario whose script grows by one step per action.
-pub struct Engine {
+pub(super) struct Engine {
     scenario: Map<String, Json>,
     steps: Vec<Json>,
     /// Whether commands deliver the messages. Otherwise the network does, and steps are scheduled at `clock_ms`.
@@ -44,7 +44,7 @@ pub struct Engine {
 
 impl Engine {
     /// Starts the JSON scenario in `header` with an empty script.
-    pub fn new(header: &str) -> Engine {
+    pub(super) fn new(header: &str) -> Engine {
         let scenario: Map<String, Json> = serde_json::from_str(header).expect("a scenario in JSON");
         let manual = scenario["network"]["scheduler"] == "manual";
         let session = open(&scenario, &[], manual, 0).unwrap_or_else(|error| panic!("{error}"));
@@ -54,7 +54,7 @@ impl Engine {
     }
 
     /// Executes `command`, and returns its output or the reason why it was rejected.
-    pub fn answer(&mut self, command: &str) -> String {
+    pub(super) fn answer(&mut self, command: &str) -> String {
         let mut arguments = command.split_whitespace();
         let verb = arguments.next().unwrap_or_default();
         let arguments: Vec<&str> = arguments.collect();

@@ -7,7 +7,7 @@ use consensus_simulation::simulation::{MilestoneKind, World};
 use std::fmt::Write as _;
 
 /// Returns the output of a read-only command, or `None` if `command` is not one.
-pub fn query(session: &Session, command: &str, arguments: &[&str]) -> Option<String> {
+pub(super) fn query(session: &Session, command: &str, arguments: &[&str]) -> Option<String> {
     let world = session.world();
     let mut nodes: Vec<NodeId> = NodeId::all(usize::from(world.scenario().nodes)).collect();
     if let Some(node) = arguments.first().and_then(|word| word.parse().ok()) {
@@ -94,7 +94,7 @@ fn properties(session: &Session) -> String {
 }
 
 /// Lists the sent messages, starting at index `from`. Consecutive identical messages share a line.
-pub fn sent_messages(world: &World, from: usize) -> String {
+pub(super) fn sent_messages(world: &World, from: usize) -> String {
     let mut lines: Vec<(String, String)> = Vec::new();
     for (id, record) in (from as u32..).zip(world.trace().messages.iter().skip(from)) {
         let flight = world.in_flight().find(|(_, flight)| flight.id == id);
@@ -119,7 +119,7 @@ fn message(world: &World, slot: u32, kind: u8) -> String {
 }
 
 /// Returns whether `event`, which must be recent, elected a leader or injected a fault.
-pub fn is_election_or_fault(world: &World, event: u32) -> bool {
+pub(super) fn is_election_or_fault(world: &World, event: u32) -> bool {
     let is_notable = |kind| matches!(kind, MilestoneKind::Elected { .. } | MilestoneKind::Fault);
     world
         .trace()
@@ -131,7 +131,7 @@ pub fn is_election_or_fault(world: &World, event: u32) -> bool {
 }
 
 /// Formats the time of `event` as a right-aligned column, such as "3.410 ms".
-pub fn time(world: &World, event: u32) -> String {
+pub(super) fn time(world: &World, event: u32) -> String {
     let at = world.trace().events[event as usize].at;
     format!("{:>6}.{:03} ms  ", at / 1000, at % 1000)
 }

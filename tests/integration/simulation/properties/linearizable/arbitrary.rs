@@ -8,7 +8,7 @@ type Draw = (u8, u8, u8, u8, u8, bool);
 
 /// Generates up to eight operations of up to four processes on up to two registers. There are so few values that many
 /// histories are linearizable by chance.
-pub fn small() -> impl Strategy<Value = String> {
+pub(super) fn small() -> impl Strategy<Value = String> {
     (prop::collection::vec(any::<Draw>(), 1..=16), any::<bool>(), any::<bool>())
         .prop_map(|(draws, two_keys, strings)| small_history(&draws, two_keys, strings))
 }

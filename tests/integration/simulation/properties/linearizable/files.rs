@@ -6,7 +6,7 @@ use consensus_simulation::properties::linearizable::{
 };
 use test_support::random_histories::{self, Problem};
 
-pub fn sample(name: &str) -> String {
+pub(super) fn sample(name: &str) -> String {
     std::fs::read_to_string(format!("{}/simulation/testdata/histories/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 

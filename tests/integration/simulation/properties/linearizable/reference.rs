@@ -79,13 +79,13 @@ fn prefix_is_linearizable(jsonl: &str, lines: usize) -> bool {
 }
 
 /// Returns whether the history is linearizable, by trying every order.
-pub fn is_linearizable(jsonl: &str) -> bool {
+pub(super) fn is_linearizable(jsonl: &str) -> bool {
     prefix_is_linearizable(jsonl, usize::MAX)
 }
 
 /// Verifies a verdict's witness. A linearization must be valid. A conflict's prefix must be the shortest that is not
 /// linearizable, which is checked only for histories of up to eight operations.
-pub fn audit(jsonl: &str, verdict: &Verdict) {
+pub(super) fn audit(jsonl: &str, verdict: &Verdict) {
     let all = operations(jsonl, usize::MAX);
     assert_eq!(verdict.operations as usize, all.len());
     match &verdict.witness {

@@ -34,40 +34,40 @@ pub(super) struct Period {
 
 impl<'a> Continuation<'a> {
     /// Simulates the whole run. Returns `None` if no event follows the opening.
-    pub fn of(opening: &'a Opening) -> Option<Continuation<'a>> {
+    pub(super) fn of(opening: &'a Opening) -> Option<Continuation<'a>> {
         let mut finished = Session::try_new(opening.session.scenario().clone()).ok()?;
         finished.run();
         (finished.world().events() > opening.world().events()).then_some(Continuation { opening, finished })
     }
 
     /// Returns the state at the opening.
-    pub fn start(&self) -> &World {
+    pub(super) fn start(&self) -> &World {
         self.opening.world()
     }
 
     /// Returns the state at the end of the run.
-    pub fn end(&self) -> &World {
+    pub(super) fn end(&self) -> &World {
         self.finished.head()
     }
 
     /// Returns the state just after `event`.
-    pub fn world_after(&self, event: u32) -> World {
+    pub(crate) fn world_after(&self, event: u32) -> World {
         self.finished.at(event + 1)
     }
 
     /// Returns the events after the opening.
-    pub fn events(&self) -> impl Iterator<Item = &Event> {
+    pub(super) fn events(&self) -> impl Iterator<Item = &Event> {
         (self.start().events()..self.end().events()).map(|event| &self.end().trace().events[event as usize])
     }
 
     /// Returns whether times are meaningful in this run. They are not if a person or an adversary picks the events.
-    pub fn is_timed(&self) -> bool {
+    fn is_timed(&self) -> bool {
         self.start().scenario().network.scheduler == Scheduler::Random
     }
 
     /// Returns the last event with the same timestamp as `event`. The order of such events is arbitrary, so a question
     /// must not depend on it. Under the manual scheduler the order is deliberate, and this returns `event` itself.
-    pub fn last_of_instant(&self, event: u32) -> u32 {
+    pub(crate) fn last_of_instant(&self, event: u32) -> u32 {
         let at = |event: u32| self.end().trace().events[event as usize].at;
         let is_tied = |later: &u32| !self.start().network().manual() && at(*later) == at(event);
         (event + 1..self.end().events()).take_while(is_tied).last().unwrap_or(event)
@@ -75,20 +75,20 @@ impl<'a> Continuation<'a> {
 
     /// Returns whether `event` completes a disk write that began before the opening. The page may already show its
     /// outcome.
-    pub fn completes_earlier_write(&self, event: u32) -> bool {
+    pub(crate) fn completes_earlier_write(&self, event: u32) -> bool {
         let event = self.end().trace().events[event as usize];
         event.kind == EventKind::Write && event.cause < self.start().events()
     }
 
     /// Returns the time from the opening to `event` as a phrase such as " after 230 ms". The phrase is empty below 1
     /// ms, or if times are not meaningful.
-    pub fn delay_phrase(&self, event: u32) -> String {
+    pub(crate) fn delay_phrase(&self, event: u32) -> String {
         let us = self.end().trace().events[event as usize].at.saturating_sub(self.opening.at_us);
         if self.is_timed() && us >= 1000 { format!(" after {}", english::short_seconds(us)) } else { String::new() }
     }
 
     /// Returns the next `ms` milliseconds, if the run goes on for that long.
-    pub fn period(&self, ms: u64) -> Option<Period> {
+    pub(crate) fn period(&self, ms: u64) -> Option<Period> {
         if !self.is_timed() {
             return None;
         }
@@ -108,7 +108,7 @@ impl<'a> Continuation<'a> {
     }
 
     /// Returns the rest of the run.
-    pub fn rest(&self) -> Period {
+    pub(super) fn rest(&self) -> Period {
         let last = self.end().events() - 1;
         Period {
             until: until_event(last),
@@ -119,7 +119,7 @@ impl<'a> Continuation<'a> {
     }
 
     /// Returns a period that is long enough for all upcoming faults to take effect.
-    pub fn settling_period(&self) -> Period {
+    pub(crate) fn settling_period(&self) -> Period {
         let last_fault = self.events().filter(|event| super::situation::describe_fault(event).is_some()).last();
         let settled_at_us = last_fault.map_or(0, |event| event.at + SETTLING_US);
         let mut periods = HORIZONS_MS.into_iter().filter(|ms| self.opening.at_us + ms * 1000 >= settled_at_us);
@@ -127,7 +127,7 @@ impl<'a> Continuation<'a> {
     }
 
     /// Returns a pseudorandom number below `bound`, determined by the run and by `purpose`.
-    pub fn random_below(&self, purpose: &str, bound: usize) -> usize {
+    pub(crate) fn random_below(&self, purpose: &str, bound: usize) -> usize {
         let stream: u64 = purpose.bytes().map(u64::from).sum();
         Random::stream(self.start().trace().hash(), stream).below(bound as u64) as usize
     }

@@ -25,7 +25,6 @@ use serde_json::{Value, json};
 
 /// The lesson steps that the lecturer can choose from at one point of a run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Offer {
     /// The questions, the most instructive first.
     pub questions: Vec<Proposal>,
@@ -56,7 +55,6 @@ impl Offer {
 
 /// A generated question with its verified answer.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Proposal {
     /// The text of the question.
     pub ask: String,

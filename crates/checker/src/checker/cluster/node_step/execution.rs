@@ -54,7 +54,7 @@ pub(super) struct StepExecution<'a> {
 }
 
 impl<'a> StepExecution<'a> {
-    pub fn new(member: &Member, request: StepRequest, compacted: &'a [Entry]) -> Self {
+    pub(super) fn new(member: &Member, request: StepRequest, compacted: &'a [Entry]) -> Self {
         StepExecution {
             request,
             compacted,
@@ -72,7 +72,7 @@ impl<'a> StepExecution<'a> {
         }
     }
 
-    pub fn run(&mut self, handlers: &mut dyn ErasedProtocol, chooser: &mut dyn Chooser) {
+    pub(super) fn run(&mut self, handlers: &mut dyn ErasedProtocol, chooser: &mut dyn Chooser) {
         if self.request.recorded.requests
             && let Input::Request(command) = self.request.input
         {
@@ -102,7 +102,7 @@ impl<'a> StepExecution<'a> {
         self.own_messages.pop_front()
     }
 
-    pub fn result(self, answers: Vec<(u32, u32)>) -> StepResult {
+    pub(super) fn result(self, answers: Vec<(u32, u32)>) -> StepResult {
         let StepExecution { member, mut sent, history_events, writes_before_crash, own_messages, .. } = self;
         // Unhandled self-addressed messages go through the network.
         sent.extend(own_messages.into_iter().map(|message| (member.node, message)));

@@ -16,19 +16,19 @@ const BUDGET_SALT: u64 = 0x5bd1_e995_0000_0000;
 impl TransitionCache {
     /// Returns the fingerprints of a node, one per permutation.
     #[inline]
-    pub fn member_prints(&self, id: u32) -> &[u64] {
+    pub(crate) fn member_prints(&self, id: u32) -> &[u64] {
         self.row(&self.member_prints, id)
     }
 
     /// Returns the fingerprint of a message under a permutation.
     #[inline]
-    pub fn envelope_fingerprint(&self, id: u32, permutation: usize) -> u64 {
+    pub(crate) fn envelope_fingerprint(&self, id: u32, permutation: usize) -> u64 {
         self.envelope_prints[id as usize * self.permutations.len() + permutation]
     }
 
     /// Returns the fingerprints of a message, one per permutation.
     #[inline]
-    pub fn envelope_prints(&self, id: u32) -> &[u64] {
+    pub(crate) fn envelope_prints(&self, id: u32) -> &[u64] {
         self.row(&self.envelope_prints, id)
     }
 
@@ -39,13 +39,13 @@ impl TransitionCache {
 
     /// Returns the fingerprints of a history, one per permutation.
     #[inline]
-    pub fn history_prints(&self, id: u32) -> &[u64] {
+    pub(crate) fn history_prints(&self, id: u32) -> &[u64] {
         self.row(&self.history_prints, id)
     }
 
     /// Combines `sums` with the fingerprints of the budget used so far, one per permutation.
     #[inline]
-    pub fn combine_used_prints(&self, sums: &mut [u64], used: UsedBudget, combine: impl Fn(u64, u64) -> u64) {
+    pub(crate) fn combine_used_prints(&self, sums: &mut [u64], used: UsedBudget, combine: impl Fn(u64, u64) -> u64) {
         let hash = |UsedBudget(used)| fingerprint::scramble(u64::from(used) ^ BUDGET_SALT);
         let unpermuted = hash(used);
         for (sum, permutation) in sums.iter_mut().zip(&self.permutations) {

@@ -20,7 +20,7 @@ impl TransitionCache {
 
     /// Returns whether the logs of two members satisfy Log Matching, or `None` if they have not been compared yet.
     #[inline]
-    pub fn matched(&self, one: u32, other: u32) -> Option<bool> {
+    pub(crate) fn matched(&self, one: u32, other: u32) -> Option<bool> {
         let (one_log, other_log) = (self.member_logs[one as usize], self.member_logs[other as usize]);
         if one_log == other_log {
             return Some(true);
@@ -29,7 +29,7 @@ impl TransitionCache {
     }
 
     /// Checks Log Matching on the entries that both members still hold, and caches the result.
-    pub fn find_match(&mut self, one: u32, other: u32) -> bool {
+    pub(crate) fn find_match(&mut self, one: u32, other: u32) -> bool {
         if let Some(known) = self.matched(one, other) {
             return known;
         }

@@ -42,12 +42,12 @@ impl TransitionCache {
     }
 
     /// Returns whether some timer has fired as often as the bound allows.
-    pub fn has_exhausted_timer(&self, member: &Member) -> bool {
+    pub(crate) fn has_exhausted_timer(&self, member: &Member) -> bool {
         (0..self.timers()).any(|timer| !self.has_timeouts_left(member, timer))
     }
 
     /// Disarms the timers that can never fire again.
-    pub fn disarm(&self, member: &mut Member) {
+    pub(crate) fn disarm(&self, member: &mut Member) {
         if self.reductions.normal {
             let before = member.clone();
             member.timers.retain(|armed| self.has_timeouts_left(&before, armed.timer));

@@ -43,7 +43,7 @@ struct KeyScheme {
 }
 
 /// The union of the columns of all tables.
-pub struct SharedColumns {
+pub(crate) struct SharedColumns {
     scheme: KeyScheme,
     keys: Vec<Key>,
     /// For each key, the index of its column in `table`, unless that would always be empty.
@@ -57,7 +57,7 @@ pub struct SharedColumns {
 impl SharedColumns {
     /// Lays out the columns from `left`. Also returns whether they scroll, which they do if fixed columns would extend
     /// beyond `right` and scrolling saves space.
-    pub fn fitting(tables: &[&Table], left: i32, right: i32) -> (SharedColumns, bool) {
+    pub(crate) fn fitting(tables: &[&Table], left: i32, right: i32) -> (SharedColumns, bool) {
         let [fixed, scrolled] =
             [Numbering::Fixed, Numbering::Scrolled].map(|numbering| SharedColumns::of(tables, numbering, left));
         if fixed.width <= right.max(scrolled.width) { (fixed, false) } else { (scrolled, true) }
@@ -90,18 +90,18 @@ impl SharedColumns {
     }
 
     /// Moves all columns to the right.
-    pub fn shift(&mut self, by: i32) {
+    pub(crate) fn shift(&mut self, by: i32) {
         self.table.columns.iter_mut().for_each(|column| column.x += by);
         self.width += by;
     }
 
-    pub fn heading_height(&self) -> i32 {
+    pub(crate) fn heading_height(&self) -> i32 {
         self.table.heading_height()
     }
 
     /// Moves the content of `table` into the shared columns. Returns the new index of each original column, or `None`
     /// for one that is empty on all slides.
-    pub fn align(&self, table: &mut Table) -> Vec<Option<usize>> {
+    pub(crate) fn align(&self, table: &mut Table) -> Vec<Option<usize>> {
         let indices = indices_in(&self.keys, &self.scheme.keys(table));
         let shared = self.table.columns.iter().map(|column| Column {
             x: column.x,
@@ -200,7 +200,7 @@ impl KeyScheme {
 }
 
 /// Wraps each long text in `table` onto two lines of about equal width.
-pub fn wrap_long_text(table: &mut Table) {
+pub(crate) fn wrap_long_text(table: &mut Table) {
     for symbol in table.columns.iter_mut().flat_map(|column| &mut column.symbols) {
         if let Symbol::Words(text) = symbol
             && BODY.width(text) > MAX_UNWRAPPED_WIDTH

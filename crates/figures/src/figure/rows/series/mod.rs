@@ -45,7 +45,7 @@ const NOTE_GAP: i32 = 3;
 const LINE_HEIGHT: i32 = 17;
 
 /// The content of one slide, before it is laid out.
-pub struct Still {
+pub(crate) struct Still {
     pub world: World,
     /// The sentence that says which messages of the beat are left out, if any are.
     pub remark: String,
@@ -59,7 +59,13 @@ pub struct Still {
 
 impl Still {
     /// Reads the rows at the cursor, with the messages of `beat`, or else with those in flight.
-    pub fn of(session: &Session, now_us: u64, columns: u64, viewer: Option<NodeId>, beat: Option<&Beat>) -> Still {
+    pub(crate) fn of(
+        session: &Session,
+        now_us: u64,
+        columns: u64,
+        viewer: Option<NodeId>,
+        beat: Option<&Beat>,
+    ) -> Still {
         let world = session.world();
         let is_tight = false;
         let (mut sheet, mut rows) = with_run(session, now_us, viewer, |run| read(run, columns, is_tight));
@@ -139,7 +145,7 @@ fn without_arrows_across_cuts(beat: &Beat, world: &World) -> Beat {
 }
 
 /// The content of all slides, with their shared layout.
-pub struct Series {
+pub(crate) struct Series {
     pub stills: Vec<Still>,
     /// Whether later columns replace earlier ones, because they do not all fit side by side.
     pub scrolls: bool,
@@ -155,7 +161,7 @@ pub struct Series {
 impl Series {
     /// Lays out the stills that `read` returns for a number of log columns: `columns` if given, or else as many as fit
     /// on a slide.
-    pub fn fitting(columns: Option<u64>, mut read: impl FnMut(u64) -> Vec<Still>) -> Series {
+    pub(crate) fn fitting(columns: Option<u64>, mut read: impl FnMut(u64) -> Vec<Still>) -> Series {
         let (min_columns, _, default_columns) = COLUMNS;
         let mut count = columns.unwrap_or(default_columns);
         loop {
@@ -193,7 +199,7 @@ impl Series {
     }
 
     /// Returns the row heights to try, the largest first.
-    pub fn row_heights(&self) -> impl Iterator<Item = i32> + use<> {
+    pub(crate) fn row_heights(&self) -> impl Iterator<Item = i32> + use<> {
         if self.has_links() { LINKED_ROW_HEIGHTS } else { ROW_HEIGHTS }.into_iter()
     }
 
@@ -202,7 +208,7 @@ impl Series {
     }
 
     /// Draws one still of the series.
-    pub fn draw(&self, still: &Still, row_height: i32) -> Sheet {
+    pub(crate) fn draw(&self, still: &Still, row_height: i32) -> Sheet {
         let mut sheet = still.sheet.clone();
         let rows = &still.rows;
         let problem = still.world.scenario().protocol.problem;
@@ -290,7 +296,7 @@ fn draw_commit_lines(sheet: &mut Sheet, board: &Board, still: &Still) {
 }
 
 /// Draws the rows at the cursor for a single slide, once for each row height, the tallest first.
-pub fn drafts(session: &Session, now_us: u64, columns: Option<u64>, viewer: Option<NodeId>) -> Vec<Sheet> {
+pub(crate) fn drafts(session: &Session, now_us: u64, columns: Option<u64>, viewer: Option<NodeId>) -> Vec<Sheet> {
     let series = Series::fitting(columns, |columns| vec![Still::of(session, now_us, columns, viewer, None)]);
     series.row_heights().map(|row| series.draw(&series.stills[0], row)).collect()
 }

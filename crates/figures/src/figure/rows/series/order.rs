@@ -7,7 +7,7 @@ use consensus_views::state::cluster::Side;
 
 /// Returns the node and the twin (0 or 1) of each row. A node that is Byzantine at any moment runs as two twins
 /// (`twins`), and gets a row for each.
-pub fn of<'a>(moments: impl Iterator<Item = &'a Rows>) -> Vec<(NodeId, usize)> {
+pub(super) fn of<'a>(moments: impl Iterator<Item = &'a Rows>) -> Vec<(NodeId, usize)> {
     let mut count = 0;
     let mut byzantine = NodeSet::default();
     let mut partitions: Vec<Vec<NodeSet>> = Vec::new();
@@ -38,7 +38,7 @@ pub fn of<'a>(moments: impl Iterator<Item = &'a Rows>) -> Vec<(NodeId, usize)> {
 }
 
 /// Returns whether the rows of each side are adjacent in `order`.
-pub fn keeps_together(order: &[(NodeId, usize)], sides: &[Side]) -> bool {
+pub(crate) fn keeps_together(order: &[(NodeId, usize)], sides: &[Side]) -> bool {
     let nodes: Vec<NodeId> = order.iter().map(|(node, _)| *node).collect();
     count_boundaries(&nodes, &Vec::from_iter(sides.iter().map(|side| side.nodes))) < sides.len()
 }

@@ -20,7 +20,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 /// Returns the changes between two consecutive snapshots.
-pub fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+pub(super) fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     let world = &after.world;
     let events = before.world.events()..world.events();
     let mut changes = Vec::new();

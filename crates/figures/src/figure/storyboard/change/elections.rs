@@ -11,7 +11,7 @@ use consensus_views::state::run;
 /// Returns a change for each epoch that had a candidate but no leader when the next one began, with that event.
 ///
 /// If leadership rotates and the node whose turn it was is down, the epoch is reported as skipped.
-pub fn failed(before: &Snapshot, after: &Snapshot) -> Vec<(u32, Change)> {
+pub(super) fn failed(before: &Snapshot, after: &Snapshot) -> Vec<(u32, Change)> {
     let is_round_robin = after.election() == Some(Election::Turns);
     let last_epoch = after.newest_epoch();
     let mut world = before.world.clone();

@@ -22,14 +22,13 @@ use std::rc::Rc;
 /// than text can.
 const MAX_GROUPS: usize = 2;
 /// The maximum number of values that a clause lists by name.
-pub const MAX_NAMED_VALUES: usize = 3;
+pub(crate) const MAX_NAMED_VALUES: usize = 3;
 
 /// The index and the name of a log entry.
-pub type IndexedEntry = (u64, Rc<str>);
+pub(super) type IndexedEntry = (u64, Rc<str>);
 
 /// A clause of the sentence under a panel.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Change {
     /// These faults or repairs, all of one kind, have happened one after the other.
     Faults(Vec<Event>),
@@ -95,7 +94,7 @@ pub enum Change {
 
 /// Returns the changes from the first snapshot to the last in order, followed by what is still pending. `is_last_panel`
 /// says that no panel follows, and `end` is the final state of the run.
-pub fn along(snapshots: &[Snapshot], is_last_panel: bool, end: &World) -> Vec<Change> {
+pub(crate) fn along(snapshots: &[Snapshot], is_last_panel: bool, end: &World) -> Vec<Change> {
     // An epoch can still get its leader after another node has begun the next one.
     let is_won = |epoch: &u64| end.leaderships().iter().any(|leadership| leadership.epoch == *epoch);
     let is_still_true = |change: &Change| match change {

@@ -17,7 +17,7 @@ use consensus_views::state::waiting::is_committed;
 use std::rc::Rc;
 
 /// Returns what is pending in `current` and worth reporting.
-pub fn at_end(previous: &Snapshot, current: &Snapshot, is_last_panel: bool) -> Vec<Change> {
+pub(crate) fn at_end(previous: &Snapshot, current: &Snapshot, is_last_panel: bool) -> Vec<Change> {
     // Background clients always have commands in progress. Report those only during a stall or a partition.
     let reports_all =
         current.world.scenario().clients.is_none() || current.stall.is_some() || current.cluster.divided();

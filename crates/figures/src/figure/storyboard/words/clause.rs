@@ -24,7 +24,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// Returns the user's commands that are committed at these log indices.
-pub fn committed_user_commands(indices: &RangeInclusive<u64>, snapshot: &Snapshot) -> Vec<IndexedEntry> {
+pub(crate) fn committed_user_commands(indices: &RangeInclusive<u64>, snapshot: &Snapshot) -> Vec<IndexedEntry> {
     let user_commands = snapshot.user_commands();
     let found = snapshot.entries().filter(|(_, index, entry)| {
         indices.contains(index) && entry.is_committed() && user_commands.contains(&entry.name)
@@ -41,7 +41,7 @@ fn user_commands_suffix(commands: &[IndexedEntry]) -> String {
 }
 
 /// Describes a change that led to `snapshot`.
-pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
+pub(crate) fn clause(change: &Change, snapshot: &Snapshot) -> String {
     let Snapshot { world, cluster, picture, .. } = snapshot;
     let protocol = world.scenario().protocol;
     let with_verb = |subject: &NodeSet, verb| with_verb(*subject, verb, world);

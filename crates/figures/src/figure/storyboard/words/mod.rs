@@ -12,9 +12,10 @@ mod notes;
 mod sentence;
 mod title;
 
-pub use notes::notes;
-pub use sentence::sentence;
-pub use title::{title, title_of_run};
+pub(crate) use notes::notes;
+pub(super) use sentence::sentence;
+pub(super) use title::title;
+pub(crate) use title::title_of_run;
 
 use super::snapshot::{DECISION, Snapshot};
 use super::{Panel, Storyboard};
@@ -31,14 +32,14 @@ use std::fmt::Display;
 use std::ops::RangeInclusive;
 
 /// The text in a cell that represents several entries.
-pub const SEVERAL: &str = "…";
+pub(crate) const SEVERAL: &str = "…";
 
 // Entries of the legend.
-pub const DIFFERS: &str = "committed, but the nodes disagree";
+pub(crate) const DIFFERS: &str = "committed, but the nodes disagree";
 pub const NEW: &str = "new in this panel";
 pub const LOST: &str = "the earlier one is gone";
-pub const MERGED: &str = "several entries";
-pub const OMITTED: &str = "more, not drawn";
+pub(crate) const MERGED: &str = "several entries";
+pub(crate) const OMITTED: &str = "more, not drawn";
 
 /// Returns the label of a panel: "(a)", "(b)", and so on.
 pub fn letter(index: usize) -> String {
@@ -46,7 +47,7 @@ pub fn letter(index: usize) -> String {
 }
 
 /// Lists the times of the panels. Under a manual scheduler times are meaningless, so it only counts the panels.
-pub fn when(storyboard: &Storyboard) -> String {
+pub(super) fn when(storyboard: &Storyboard) -> String {
     let moment = |panel: &Panel| short_seconds(settled_at(&panel.snapshot.world));
     if storyboard.panels[0].snapshot.world.network().manual() {
         return format!("in {}", count(storyboard.panels.len(), "moment", "moments"));
@@ -67,7 +68,7 @@ fn settled_at(world: &World) -> u64 {
 }
 
 /// Returns the heading above the nodes' epochs, which is empty if they are not shown.
-pub fn epoch_heading(snapshot: &Snapshot) -> &'static str {
+pub(crate) fn epoch_heading(snapshot: &Snapshot) -> &'static str {
     match snapshot.picture {
         Picture::Attempts(_) => "promised",
         _ if snapshot.world.scenario().protocol.is_leaderless_log() => "",
@@ -76,17 +77,17 @@ pub fn epoch_heading(snapshot: &Snapshot) -> &'static str {
 }
 
 /// Formats the epoch of a node. In a log, 0 is an epoch like any other; elsewhere it means that nothing has begun.
-pub fn epoch(snapshot: &Snapshot, epoch: u64) -> String {
+pub(super) fn epoch(snapshot: &Snapshot, epoch: u64) -> String {
     if epoch > 0 || snapshot.picture == Picture::Lists { epoch.to_string() } else { "–".to_owned() }
 }
 
 /// Abbreviates an epoch for a cell, as in "t3" for term 3.
-pub fn epoch_tag(snapshot: &Snapshot, epoch: impl Display) -> String {
+pub(crate) fn epoch_tag(snapshot: &Snapshot, epoch: impl Display) -> String {
     snapshot.cluster.epoch_word.chars().take(1).chain(epoch.to_string().chars()).collect()
 }
 
 /// Returns the heading of the column for `indices`.
-pub fn heading(picture: &Picture, indices: &RangeInclusive<u64>) -> String {
+pub(crate) fn heading(picture: &Picture, indices: &RangeInclusive<u64>) -> String {
     match (picture, *indices.start(), *indices.end()) {
         (_, DECISION, _) => "decided".to_owned(),
         (Picture::Attempts(_), ..) => "accepted".to_owned(),
@@ -98,7 +99,7 @@ pub fn heading(picture: &Picture, indices: &RangeInclusive<u64>) -> String {
 }
 
 /// Returns the labels for a stored (dashed), a chosen (outlined) and a committed (filled) cell.
-pub fn entry_status_labels(snapshot: &Snapshot) -> [&'static str; 3] {
+pub(crate) fn entry_status_labels(snapshot: &Snapshot) -> [&'static str; 3] {
     match snapshot.picture {
         Picture::Lists if has_chosen_step(snapshot.world.scenario().protocol) => {
             ["stored, not chosen", "chosen; no node knows yet", "committed: some node knows"]
@@ -111,7 +112,7 @@ pub fn entry_status_labels(snapshot: &Snapshot) -> [&'static str; 3] {
     }
 }
 
-pub fn status(snapshot: &Snapshot, status: Status) -> &'static str {
+pub(super) fn status(snapshot: &Snapshot, status: Status) -> &'static str {
     match status {
         Status::Leads => snapshot.world.scenario().protocol.leader_word(),
         Status::Asks => "in an election",
@@ -123,7 +124,7 @@ pub fn status(snapshot: &Snapshot, status: Status) -> &'static str {
 }
 
 /// Says what the numbers in and above the cells mean.
-pub fn reading_hint(snapshot: &Snapshot, shows_epochs: bool, has_epoch_tags: bool) -> Option<String> {
+pub(crate) fn reading_hint(snapshot: &Snapshot, shows_epochs: bool, has_epoch_tags: bool) -> Option<String> {
     let index_word = snapshot.world.scenario().protocol.position_word;
     let epoch = snapshot.cluster.epoch_word;
     match snapshot.picture {
@@ -139,7 +140,7 @@ pub fn reading_hint(snapshot: &Snapshot, shows_epochs: bool, has_epoch_tags: boo
 }
 
 /// Returns the remark after a node's row: the active faults that neither its icon nor its shading shows.
-pub fn remark(snapshot: &Snapshot, node: NodeId) -> String {
+pub(crate) fn remark(snapshot: &Snapshot, node: NodeId) -> String {
     let state = &snapshot.cluster.nodes[node.index()];
     let mut remarks = Vec::new();
     if snapshot.world.byzantine_nodes().contains(node) {
@@ -165,12 +166,12 @@ pub fn remark(snapshot: &Snapshot, node: NodeId) -> String {
 }
 
 /// Names the shaded rows: all but the largest side of a partition.
-pub fn shaded_side_label(has_equal_sides: bool) -> &'static str {
+pub(crate) fn shaded_side_label(has_equal_sides: bool) -> &'static str {
     if has_equal_sides { "other side of the partition" } else { "smaller side of the partition" }
 }
 
 /// Describes a panel for screen readers.
-pub fn description(storyboard: &Storyboard, index: usize) -> String {
+pub(crate) fn description(storyboard: &Storyboard, index: usize) -> String {
     /// Only this many entries at the end of a row are read out.
     const MAX_DESCRIBED_ENTRIES: usize = 6;
     let panel = &storyboard.panels[index];

@@ -10,12 +10,12 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Shortens the name of a command, and makes its spaces non-breaking. An empty name is a no-op.
-pub fn name(name: &str) -> String {
+pub(super) fn name(name: &str) -> String {
     if name.is_empty() { NO_OP.to_owned() } else { shortened(name).replace(' ', "\u{a0}") }
 }
 
 /// Lists the nodes, or says "all nodes" for a whole cluster of more than two.
-pub fn nodes(nodes: NodeSet, world: &World) -> String {
+pub(super) fn nodes(nodes: NodeSet, world: &World) -> String {
     if nodes.len() > 2 && nodes.len() == run::nodes(world).count() {
         "all nodes".to_owned()
     } else {
@@ -24,11 +24,11 @@ pub fn nodes(nodes: NodeSet, world: &World) -> String {
 }
 
 /// Returns the nodes followed by the matching form of a verb, as in "n1 crashes".
-pub fn with_verb(subject: NodeSet, [singular, plural]: [&str; 2], world: &World) -> String {
+pub(crate) fn with_verb(subject: NodeSet, [singular, plural]: [&str; 2], world: &World) -> String {
     format!("{} {}", nodes(subject, world), if subject.len() == 1 { singular } else { plural })
 }
 
-pub fn entry_range(first: u64, last: u64) -> String {
+pub(crate) fn entry_range(first: u64, last: u64) -> String {
     match last - first {
         0 => format!("entry\u{a0}{first}"),
         1 => format!("entries {first} and {last}"),
@@ -37,7 +37,7 @@ pub fn entry_range(first: u64, last: u64) -> String {
 }
 
 /// Names a single entry with its command, and several entries by their indices.
-pub fn entries(entries: &[IndexedEntry]) -> String {
+pub(super) fn entries(entries: &[IndexedEntry]) -> String {
     let indices = || entries.iter().map(|(index, _)| *index);
     let (first, last) = (indices().min().unwrap_or(0), indices().max().unwrap_or(0));
     match entries {
@@ -52,12 +52,12 @@ pub fn entries(entries: &[IndexedEntry]) -> String {
 }
 
 /// Returns a name, in quotation marks if it could be read as a word of the sentence.
-pub fn quoted(value: &str) -> String {
+pub(crate) fn quoted(value: &str) -> String {
     if value.ends_with(char::is_alphabetic) { format!("“{}”", name(value)) } else { name(value) }
 }
 
 /// Lists a few values by name, or else counts them with the plural `noun`.
-pub fn values(values: &[Rc<str>], noun: &str) -> String {
+pub(super) fn values(values: &[Rc<str>], noun: &str) -> String {
     match values.len() {
         1..=MAX_NAMED_VALUES => joined(&values.iter().map(|value| quoted(value)).collect::<Vec<_>>()),
         count => format!("{} {noun}", number(count)),

@@ -14,7 +14,7 @@ use consensus_views::state::violation::BrokenGuarantee;
 use indexmap::IndexSet;
 
 /// Returns the paragraphs below the legend.
-pub fn notes(storyboard: &Storyboard) -> Vec<String> {
+pub(crate) fn notes(storyboard: &Storyboard) -> Vec<String> {
     let snapshots = || storyboard.panels.iter().map(|panel| &panel.snapshot);
     let Some(last) = snapshots().next_back() else { return Vec::new() };
     let stall = snapshots().enumerate().rev().find_map(|(index, snapshot)| stall_note(index, snapshot));

@@ -53,7 +53,7 @@ fn notable_changes(panel: &Panel) -> Vec<&Change> {
 }
 
 /// Returns the caption of `panel`.
-pub fn sentence(panel: &Panel) -> String {
+pub(crate) fn sentence(panel: &Panel) -> String {
     let changes = notable_changes(panel);
     let mut clauses: Vec<String> = changes.iter().map(|change| clause(change, &panel.snapshot)).collect();
     if clauses.len() > MAX_CLAUSES {

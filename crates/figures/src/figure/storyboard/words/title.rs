@@ -16,7 +16,7 @@ const MAX_FAULT_TITLE_LEN: usize = 48;
 const STALLED: &str = "Stalled";
 
 /// Names the protocol and the kinds of its faults, as in "Raft with two crashes and a partition".
-pub fn title_of_run(storyboard: &Storyboard) -> String {
+pub(crate) fn title_of_run(storyboard: &Storyboard) -> String {
     // Counts by singular and plural noun. Faults that are only named, and not counted, add 0.
     let mut faults: IndexMap<[&str; 2], usize> = IndexMap::new();
     for change in storyboard.panels.iter().flat_map(|panel| &panel.changes) {
@@ -48,7 +48,7 @@ pub fn title_of_run(storyboard: &Storyboard) -> String {
 
 /// Returns the title of the panel at `index`, as in "(b) n1 leads term 2". An alternative ending also names the panel
 /// from which it diverges.
-pub fn title(storyboard: &Storyboard, index: usize) -> String {
+pub(crate) fn title(storyboard: &Storyboard, index: usize) -> String {
     let text = title_text(storyboard, index);
     match storyboard.panels[index].follows.filter(|before| before + 1 < index) {
         Some(before) => format!("{} Or, after {}: {}", letter(index), letter(before), english::lower(&text)),

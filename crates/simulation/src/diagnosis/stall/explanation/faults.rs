@@ -11,7 +11,7 @@ use consensus_protocols::protocol::growing_timeouts;
 use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 
 /// Returns a sentence that names all of `faults`.
-pub fn describe(world: &World, faults: &[Fault]) -> String {
+pub(crate) fn describe(world: &World, faults: &[Fault]) -> String {
     let clauses = |faults| by_kind(faults).map(|group| clause(world, group));
     if let [Fault::SlowNode(node), absent @ ..] = faults
         && absent.iter().all(|fault| matches!(fault, Fault::Crashed(_) | Fault::Paused(_)))
@@ -24,7 +24,7 @@ pub fn describe(world: &World, faults: &[Fault]) -> String {
 }
 
 /// Returns the removal of `faults` as the subject of a sentence. `conjunction` is "and" or "or".
-pub fn removal(world: &World, faults: &[Fault], conjunction: &str) -> String {
+pub(crate) fn removal(world: &World, faults: &[Fault], conjunction: &str) -> String {
     let join = |items: Vec<String>| if conjunction == "or" { english::or(items) } else { english::and(items) };
     let phrase = |group: &[Fault]| {
         let nodes = nodes_of(group);

@@ -14,7 +14,7 @@ use consensus_protocols::protocol::known_settings::{CHECK_QUORUM, PRE_VOTE};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 
 /// Describes the round trip beside the timeout, and what becomes of the leaders.
-pub fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
+pub(crate) fn describe(world: &World, finding: &Finding, cause: &RootCause) -> String {
     if obstacle(world, cause).is_some() {
         return String::new();
     }
@@ -140,7 +140,7 @@ fn late_election(world: &World, evidence: &Evidence) -> Option<String> {
 }
 
 /// Describes an obstacle that can be read off the state of the nodes.
-pub fn obstacle(world: &World, cause: &RootCause) -> Option<String> {
+pub(crate) fn obstacle(world: &World, cause: &RootCause) -> Option<String> {
     match *cause {
         RootCause::UnavailablePrimaries(ref skipped) => Some(unavailable_primaries(world, skipped)),
         RootCause::OldLeader { leader, followers, rejected } => Some(old_leader(world, leader, followers, rejected)),

@@ -44,7 +44,12 @@ pub(super) struct EntryDecoder {
 
 impl EntryDecoder {
     /// Passes the entries of one record to `each`. A record of a whole operation has two, and an injected fault none.
-    pub fn decode_record(&mut self, line: u32, fields: Fields, each: &mut EntryCallback<'_>) -> Result<(), EntryError> {
+    pub(crate) fn decode_record(
+        &mut self,
+        line: u32,
+        fields: Fields,
+        each: &mut EntryCallback<'_>,
+    ) -> Result<(), EntryError> {
         let halves = if fields.kind.is_null() { porcupine::split(&fields) } else { None };
         let from_whole_operation = halves.is_some();
         let mut emit = |fields: Fields| {

@@ -73,7 +73,7 @@ pub(super) struct MisnamedFields {
 
 impl MisnamedFields {
     /// Records the known fields of the next entry, and returns the optional field that it lacks.
-    pub fn track(&mut self, fields: &Fields) -> Option<Missing> {
+    pub(crate) fn track(&mut self, fields: &Fields) -> Option<Missing> {
         self.key.is_used |= !fields.key.is_null();
         self.result.is_used |= !fields.result.is_null();
         let kind = fields.parsed_kind()?;
@@ -88,7 +88,7 @@ impl MisnamedFields {
     }
 
     /// Returns whether an earlier entry has had the `missing` field.
-    pub fn is_unusual(&self, missing: Missing) -> bool {
+    pub(crate) fn is_unusual(&self, missing: Missing) -> bool {
         match missing {
             Missing::Key => self.key.is_used,
             Missing::Result => self.result.is_used,
@@ -96,7 +96,7 @@ impl MisnamedFields {
     }
 
     /// Records the unknown fields of an entry.
-    pub fn add(&mut self, line: usize, fields: &Fields, missing: Option<Missing>, others: &[(String, Json)]) {
+    pub(crate) fn add(&mut self, line: usize, fields: &Fields, missing: Option<Missing>, others: &[(String, Json)]) {
         if missing == Some(Missing::Key) || !fields.key.is_null() {
             self.key.add(line, fields.key.is_null(), others, |value| value.is_string() || value.is_number());
         }
@@ -105,7 +105,7 @@ impl MisnamedFields {
     }
 
     /// Fails if a field may be a misnamed `key` or `result`.
-    pub fn check(&self) -> Result<(), HistoryError> {
+    pub(super) fn check(&self) -> Result<(), HistoryError> {
         self.key.check("key", |name, candidate, is_exclusive| {
             if self.key.is_used { is_exclusive } else { candidate.has_several_values && KEY_NAMES.contains(&name) }
         })?;

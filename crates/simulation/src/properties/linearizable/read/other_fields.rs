@@ -36,7 +36,7 @@ pub(super) struct OtherFields {
 
 impl OtherFields {
     /// Records the unknown fields of an entry. If the entry has no standard timestamp, takes one from those fields.
-    pub fn add(&mut self, line: usize, entry: &str, notation: Notation, fields: &mut Fields) {
+    pub(crate) fn add(&mut self, line: usize, entry: &str, notation: Notation, fields: &mut Fields) {
         self.entries += 1;
         let missing = self.misnamed.track(fields);
         let is_unusual = missing.is_some_and(|missing| self.misnamed.is_unusual(missing));
@@ -65,7 +65,7 @@ impl OtherFields {
     }
 
     /// Returns a note that lists the ignored fields, if there are any.
-    pub fn note(&self) -> Option<String> {
+    pub(crate) fn note(&self) -> Option<String> {
         let time_name = self.time.as_ref().filter(|field| field.is_certain).map(|field| &field.name);
         let is_ignored = |name: &&String| Some(*name) != time_name;
         let mut ignored = self.names.iter().filter(is_ignored);

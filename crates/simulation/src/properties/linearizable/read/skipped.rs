@@ -32,12 +32,12 @@ pub(super) struct SkippedLines<'a> {
 }
 
 impl<'a> SkippedLines<'a> {
-    pub fn is_waiting(&self, process: &Process) -> bool {
+    pub(crate) fn is_waiting(&self, process: &Process) -> bool {
         self.waiting.contains_key(process)
     }
 
     /// Records an entry that has been read.
-    pub fn track(&mut self, fields: &Fields) {
+    pub(crate) fn track(&mut self, fields: &Fields) {
         self.open_braces = 0;
         let Some(process) = fields.parsed_process().filter(|_| !fields.is_nemesis()) else { return };
         if fields.parsed_kind() == Some(Kind::Invoke) {
@@ -48,7 +48,7 @@ impl<'a> SkippedLines<'a> {
     }
 
     /// Records a line in which no entry was found.
-    pub fn add(&mut self, number: usize, text: &'a str) {
+    pub(crate) fn add(&mut self, number: usize, text: &'a str) {
         let is_within_map = self.open_braces > 0 && text.starts_with(char::is_whitespace);
         let opened = text.matches('{').count() + if is_within_map { self.open_braces } else { 0 };
         self.open_braces = opened.saturating_sub(text.matches('}').count());
@@ -73,12 +73,12 @@ impl<'a> SkippedLines<'a> {
     }
 
     /// Fails if a line so far looks like a whole entry.
-    pub fn check_for_entries(&self) -> Result<(), HistoryError> {
+    pub(crate) fn check_for_entries(&self) -> Result<(), HistoryError> {
         self.first_entry.map_or(Ok(()), |line| Err(line.error()))
     }
 
     /// Fails if a line looks like a whole entry, or like a fragment of a completion that never came.
-    pub fn finish(self) -> Result<(), HistoryError> {
+    pub(super) fn finish(self) -> Result<(), HistoryError> {
         self.check_for_entries()?;
         self.waiting.into_values().flatten().min_by_key(|line| line.number).map_or(Ok(()), |line| Err(line.error()))
     }

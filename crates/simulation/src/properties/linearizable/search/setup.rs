@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 impl RegisterSearch {
     /// Creates a search over `calls`, which must be in invocation order. Their value ids index into `values`.
-    pub fn new(calls: &[Call], values: Arc<Vec<Datum>>) -> Self {
+    pub(crate) fn new(calls: &[Call], values: Arc<Vec<Datum>>) -> Self {
         // A read without a result constrains nothing.
         let known = calls.iter().filter(|call| call.returned.is_some() || !matches!(call.action, Action::Read(_)));
         let mut search = RegisterSearch {

@@ -24,7 +24,7 @@ impl LogsBuilder<'_> {
     }
 
     /// Returns the indexes of up to `count` tiles.
-    pub fn columns(&self, count: u64, named: &[u64]) -> Vec<u64> {
+    pub(crate) fn columns(&self, count: u64, named: &[u64]) -> Vec<u64> {
         let last = self.last_index();
         let tail = self.first_tile()..=last;
         let mut pinned = self.marked_indexes(named);
@@ -51,7 +51,7 @@ impl LogsBuilder<'_> {
     }
 
     /// Returns the last committed index of each side, unless that is one of the leading no-ops.
-    pub fn last_committed_indexes(&self) -> Vec<u64> {
+    pub(crate) fn last_committed_indexes(&self) -> Vec<u64> {
         let first_tile = self.first_tile();
         self.committed_by_side.iter().copied().filter(|index| *index >= first_tile).collect()
     }
