@@ -66,7 +66,7 @@ fn next_subject(line: &[Token], context: &mut Context) -> Option<usize> {
     top_level_offsets(line).filter(|&offset| offset > state_start).find(|&offset| {
         let previous = &line[offset - 1];
         let follows_value = previous.is_number() || (previous.is_identifier() && previous.meaning == Meaning::None);
-        let may_lack_connector = follows_value && first.symbol.is_none();
+        let may_lack_connector = follows_value && !previous.is_word(NOT_NAMES) && first.symbol.is_none();
         if !line[offset].after_space || !(is_connector(previous) || may_lack_connector) {
             return false;
         }

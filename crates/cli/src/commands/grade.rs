@@ -33,7 +33,8 @@ pub(crate) struct Arguments {
     /// Print the class's marks as JSON
     #[arg(long)]
     json: bool,
-    /// Print the class's marks as CSV, keeping the other columns of the submissions table
+    /// Print the class's marks as CSV, keeping the other columns of the submissions table. A flagged row is
+    /// `undecided`
     #[arg(long, requires = "submissions", conflicts_with = "json")]
     csv: bool,
     /// Print the class's marks as a text table (the default)

@@ -175,5 +175,5 @@ fn the_beats_of_random_runs_with_liars_are_true() {
         wrong.extend(examine(&format!("seed {seed} ({id})"), &session, &mut counts));
     }
     assert!(wrong.is_empty(), "{} beats are wrong: {:#?}", wrong.len(), &wrong[..wrong.len().min(12)]);
-    assert!(counts.get("Lies").is_some_and(|runs| *runs >= effort.scaled(15)), "{counts:?}");
+    assert!(counts.get("Equivocates").is_some_and(|runs| *runs >= effort.scaled(15)), "{counts:?}");
 }

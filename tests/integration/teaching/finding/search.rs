@@ -58,10 +58,10 @@ fn the_first_hit_is_what_a_person_expects() {
         ("prevo", "Term Pre-vote"),
         ("check_quorum", "Term Check quorum"),
         ("CheckQuorum", "Term Check quorum"),
-        ("homework", "Place Homework"),
-        ("how do I set homework?", "Place Homework"),
-        ("assignments", "Place Homework"),
-        ("map", "Place Map"),
+        ("homework", "Page Homework"),
+        ("how do I set homework?", "Page Homework"),
+        ("assignments", "Page Homework"),
+        ("map", "Page Map"),
         ("votes", "Practice Grant the vote?"),
         ("drill on votes", "Practice Grant the vote?"),
         ("flp", "Term FLP"),
@@ -103,9 +103,9 @@ fn the_first_hit_is_what_a_person_expects() {
         ("paxos", "Protocol Paxos"),
         ("commit", "Term Committed"),
         ("the stage", "Term Stage"),
-        ("cheapest", "Place Costs"),
-        ("cheaper", "Place Costs"),
-        ("exam", "Place Test me"),
+        ("cheapest", "Page Costs"),
+        ("cheaper", "Page Costs"),
+        ("exam", "Page Test me"),
         ("Kafka", "Protocol Raft"),
         ("why do clusters have an odd size", "Term Majority"),
         ("odd number of nodes", "Term Majority"),
@@ -173,11 +173,11 @@ fn a_complete_word_is_preferred_to_the_longer_words_that_begin_with_it() {
     index.add_page("Planets", "They move.", "", "?planets");
     index.add_page("Courses", "Ready for Tuesday.", "lab lecture plan", "?courses");
     let found = |query: &str| index.search(query).iter().map(name).collect::<Vec<_>>();
-    assert_eq!(found("lab")[0], "Place Courses");
-    assert!(!found("lab").contains(&"Place Labels".to_owned()));
-    assert_eq!(found("labe")[0], "Place Labels");
-    assert_eq!(found("plan")[0], "Place Courses");
-    assert!(found("plan").contains(&"Place Planets".to_owned()));
+    assert_eq!(found("lab")[0], "Page Courses");
+    assert!(!found("lab").contains(&"Page Labels".to_owned()));
+    assert_eq!(found("labe")[0], "Page Labels");
+    assert_eq!(found("plan")[0], "Page Courses");
+    assert!(found("plan").contains(&"Page Planets".to_owned()));
 }
 
 #[test]

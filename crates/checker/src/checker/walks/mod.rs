@@ -4,8 +4,7 @@
 //! violation, but cannot prove that there is none.
 //!
 //! ```
-//! # mod consensus_engine { pub use {crate::checker, consensus_simulation::scenario}; }
-//! use crate::checker::walks::{Plan, Walks};
+//! use consensus_checker::checker::walks::{Plan, Walks};
 //! use consensus_simulation::scenario::Scenario;
 //!
 //! let scenario = Scenario::try_from_json(
