@@ -1,7 +1,7 @@
 //! Extracts the JavaScript code from students' submissions, without running it. A submission is a file, or a row in a
 //! class's spreadsheet with playground links, which embed the code.
 
-use crate::class::{self, Table, TableError};
+use crate::class::{self, Table};
 use consensus_simulation::input::{self, FileError};
 use consensus_simulation::scenario::{bounds, json, link, program};
 use consensus_workbench::limits;
@@ -73,12 +73,6 @@ impl Submission {
     pub fn new(name: String, codes: Vec<String>, error: Option<String>) -> Submission {
         Submission { name, line: 0, codes, error }
     }
-}
-
-/// Reads a class's spreadsheet. Returns one submission per row, and a notice for each guess that the parser made.
-pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), TableError> {
-    let table = Table::read(file)?;
-    Ok((of_table(&table), table.notices))
 }
 
 /// Returns one submission per row of `table`, from the links in its answer columns.

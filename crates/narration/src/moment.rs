@@ -56,8 +56,8 @@ pub fn lasts(session: &Session, displayed_time: u64) -> bool {
     opened && has_hint && session.interventions().is_empty()
 }
 
-/// Works like [`introduce`], but lets the caller decide whether the hint is shown.
-pub fn introduce_with(headline: &mut Headline, session: &Session, show_hint: bool) {
+/// Introduces an authored scenario in its headline, with its hint on what to watch if `show_hint` is set.
+pub fn introduce(headline: &mut Headline, session: &Session, show_hint: bool) {
     let scenario = session.scenario();
     if scenario.title.is_empty() || headline.broken.is_some() || !session.interventions().is_empty() {
         return;

@@ -120,7 +120,7 @@ impl View {
         if is_global {
             // A titled scenario supplies the headline, with its author's hint around the moment that it demonstrates.
             let show_hint = may_show_hint && moment::lasts(session, displayed_time);
-            moment::introduce_with(&mut headline, session, show_hint);
+            moment::introduce(&mut headline, session, show_hint);
         }
 
         let mut progress_chart = curve::ProgressChart::of(session, status, diagnosis, &mut cache.story);

@@ -173,7 +173,7 @@ pub fn grade_class(
     submissions.flag(&mut marks, deadline);
     table.notices.extend(submissions.notices(&marks, deadline));
     let filled = match worksheet {
-        Some((worksheet, points)) => Some(worksheet.fill_by(&marks, points, &policy).map_err(js_error)?),
+        Some((worksheet, points)) => Some(worksheet.fill(&marks, points, &policy).map_err(js_error)?),
         None => None,
     };
     table.notices.extend(filled.iter().flat_map(|filled| filled.notices.clone()));

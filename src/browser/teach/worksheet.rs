@@ -62,7 +62,7 @@ impl<'a> Grading<'a> {
 #[component]
 pub(super) fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -> Html {
     let parsed =
-        use_memo((), |()| (Submissions::of(table), Worksheet::parse(file.as_deref().unwrap_or_default(), table)));
+        use_memo((), |()| (Submissions::of(table), Worksheet::read(file.as_deref().unwrap_or_default(), table)));
     let (submissions, worksheet) = &*parsed;
     let maximum = worksheet.as_ref().ok().and_then(Worksheet::maximum);
     let key = *use_memo((), |()| TableKey::new(file.as_deref().unwrap_or_default(), assignment, marks));
@@ -112,7 +112,7 @@ pub(super) fn Results(ResultsProps { file, table, assignment, marks }: &ResultsP
             if let (_, Ok(worksheet)) = &*parsed
                 && field::check_fields()
                 && let Some(points) = points
-                && let Ok(filled) = worksheet.fill_by(&marks, points, &policy)
+                && let Ok(filled) = worksheet.fill(&marks, points, &policy)
             {
                 save(&name, &filled.text);
             }

@@ -4,6 +4,7 @@ use crate::load::{LAPTOP, PHONE, ROOMS, frame, frame_in, leader, perform, play, 
 use consensus_presentation::network_panel::Turn;
 use consensus_presentation::player::Player;
 use consensus_presentation::player::turn_dial;
+use consensus_protocols::protocol::NodeRole;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Lateness, Links as LinkOrder, Model, Scenario, Verb, library};
@@ -293,9 +294,10 @@ fn the_timer_with_the_shortest_ring_fires_first() {
         assert!(timers.len() == 4 && timers.iter().all(|timer| timer.is_overdue && timer.fraction <= 1.0), "{id}");
         let shortest = timers.iter().min_by(|one, other| one.fraction.total_cmp(&other.fraction)).unwrap();
         let world = player.session().world();
-        let first = consensus_views::state::elections::elections(world, player.shown())
-            .into_iter()
-            .min_by_key(|(_, left)| *left);
+        let first =
+            consensus_views::state::elections::timeouts(world, player.shown(), |role| role == NodeRole::Follower)
+                .into_iter()
+                .min_by_key(|(_, left)| *left);
         assert_eq!(shortest.node, first.unwrap().0, "{id}");
     }
 }

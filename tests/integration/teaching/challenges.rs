@@ -9,6 +9,7 @@ use consensus_simulation::scenario::{Action, LEADER, Model, Scenario, Scheduler,
 use consensus_simulation::simulation::Random;
 use consensus_teaching::authoring::challenge::{self, GROUPS, Goal, Review, words};
 use consensus_teaching::authoring::{Draft, History};
+use consensus_teaching::homework::Assignment;
 use consensus_teaching::homework::{Handout, Source};
 use consensus_views::setup;
 use std::collections::BTreeSet;
@@ -330,11 +331,15 @@ fn marking_says_which_challenge_the_links_name() {
     let authored = Challenge::from_json(&no_leader().text().unwrap()).unwrap();
     let link = consensus_simulation::scenario::link::try_encode(&authored.solved().unwrap()).unwrap();
     let table = Table::read(format!("Ada,https://a.org/?challenge={}{link}", authored.id).as_bytes()).unwrap();
-    let doubt = |offered: Option<Challenge>| Class::new(table.clone(), offered.into_iter().map(Into::into)).doubt(None);
+    let doubt = |offered: Option<Challenge>| {
+        Class::of(table.clone(), offered.map(|challenge| Assignment::Challenge(challenge.into())).as_slice())
+            .doubt(None)
+    };
     assert!(doubt(None).unwrap().contains("a challenge on Raft with 5 nodes, which this browser does not have"));
     let stamped = consensus_engine::learning::Stamp::of(&authored).solution(&link);
     let stamped = Table::read(format!("Ada,https://a.org/?challenge={}{stamped}", authored.id).as_bytes()).unwrap();
-    let other = Class::new(stamped, [Challenge { id: "other".to_owned(), ..authored.clone() }.into()].into_iter());
+    let other =
+        Class::of(stamped, &[Assignment::Challenge(Challenge { id: "other".to_owned(), ..authored.clone() }.into())]);
     assert_eq!(other.first_choice(), None, "another challenge with the same scenario must not be taken");
     assert!(other.doubt(None).unwrap().contains(&format!("“{}”, which this browser does not have", authored.title)));
     assert!(doubt(Some(authored.with_seed(authored.scenario.seed + 1))).unwrap().contains("another version"));

@@ -101,7 +101,7 @@ fn submissions_are_read_without_running_them() {
     let code = dictator_with("late").to_string();
     fake::set_up();
     let table = format!("Name;Link\r\nA;https://example.org/{link}\r\nB;\r\nC;{}\r\n", &link[..link.len() - 9]);
-    let (rows, _) = submission::class(table.as_bytes()).unwrap();
+    let rows = submission::of_table(&consensus_teaching::class::Table::read(table.as_bytes()).unwrap());
     let read: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.codes.clone(), row.error.as_deref())).collect();
     let damaged = Some("the link is damaged: some of it is missing or changed");
     assert_eq!(

@@ -88,7 +88,7 @@ pub struct Class {
 impl Class {
     /// Finds which of the `offered` challenges the table most likely answers. Keeps only the first challenge with each
     /// ID.
-    pub fn new(table: Table, offered: impl Iterator<Item = Rc<Challenge>>) -> Class {
+    fn of_challenges(table: Table, offered: impl Iterator<Item = Rc<Challenge>>) -> Class {
         let mut challenges: Vec<Rc<Challenge>> = Vec::new();
         for challenge in offered {
             if challenges.iter().all(|earlier| earlier.id != challenge.id) {
@@ -100,10 +100,10 @@ impl Class {
         Class { table, challenges, set: None, likely, file: None, set_from_links: false }
     }
 
-    /// Works like [`Class::new`], but also detects a practice set. Links contain their set, so it need not be
-    /// `offered`.
+    /// Finds the challenge or the practice set that the table most likely answers. Links contain their set, so it need
+    /// not be `offered`.
     pub fn of(table: Table, offered: &[Assignment]) -> Class {
-        let mut class = Class::new(table, offered.iter().filter_map(Assignment::challenge).cloned());
+        let mut class = Class::of_challenges(table, offered.iter().filter_map(Assignment::challenge).cloned());
         let links: Vec<_> = class.table.rows.iter().flat_map(|row| row.links()).take(SAMPLE_LINKS).collect();
         let sheets: Vec<Sheet> = links.iter().filter_map(|link| Sheet::from_link(link)?.ok()).collect();
         let votes = |sheet: &&Sheet| sheets.iter().filter(|other| other.set == sheet.set).count();

@@ -250,8 +250,8 @@ impl Worksheet {
         }
     }
 
-    /// Works like [`Worksheet::fill`], but applies `policy`.
-    pub fn fill_by(&self, marks: &[Mark], points: Points, policy: &Policy) -> Result<Filled, InputError> {
+    /// Returns the file with each student's points, as `policy` allows. Fails if no link belongs to the homework.
+    pub fn fill(&self, marks: &[Mark], points: Points, policy: &Policy) -> Result<Filled, InputError> {
         check_links(marks)?;
         Ok(self.patch_grades(marks, points, policy))
     }

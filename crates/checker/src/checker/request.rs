@@ -234,8 +234,11 @@ mod tests {
 
     #[test]
     fn a_question_asks_for_walks_by_their_number() {
-        let read =
-            |text| walks(text).map_err(String::from).map(|plan| plan.map(|plan| (plan.walks, plan.seed, plan.steps)));
+        let read = |text| {
+            walks(text)
+                .map_err(|error| error.to_string())
+                .map(|plan| plan.map(|plan| (plan.walks, plan.seed, plan.steps)))
+        };
         assert_eq!(read(r#"{ "walks": 5, "seed": 6, "steps": 7 }"#), Ok(Some((5, 6, 7))));
         assert_eq!(read(r#"{ "crashes": 1 }"#), Ok(None));
         let message = "crashes: random walks take only walks, seed and steps";

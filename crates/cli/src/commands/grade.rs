@@ -155,7 +155,7 @@ fn grade_class(arguments: &Arguments, homework: &homework::Source, table_path: &
     print_notices(&submissions.notices(&marks, deadline));
 
     if let Some((worksheet, points)) = worksheet {
-        let filled = worksheet.fill_by(&marks, points, &policy).prefix_error(table_name)?;
+        let filled = worksheet.fill(&marks, points, &policy).prefix_error(table_name)?;
         print_notices(&filled.notices);
         output::print_raw(&filled.text)?;
     } else if arguments.csv {

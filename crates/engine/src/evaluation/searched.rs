@@ -34,7 +34,7 @@ pub(super) fn possible(world: &World, value: &str) -> Option<bool> {
         return Some(true);
     }
     let mut search = ReachByMajorities::of(scenario, world)?;
-    let reached = search.try_to_reach(|command| world.values().show(command.value) == value);
+    let reached = search.reaches(|command| world.values().show(command.value) == value);
     if reached.is_some() {
         return reached;
     }

@@ -4,13 +4,8 @@ use consensus_protocols::protocol::{NodeId, NodeRole, Problem, TimerPurpose};
 use consensus_simulation::scenario::Model;
 use consensus_simulation::simulation::World;
 
-/// Returns the followers that no leader can reach, each with the time from the displayed time `now` until its
-/// election timeout. Times are in µs.
-pub fn elections(world: &World, now: u64) -> Vec<(NodeId, u64)> {
-    timeouts(world, now, |role| role == NodeRole::Follower)
-}
-
-/// Works like [`elections`], but for all nodes whose role passes `includes_role`.
+/// Returns the nodes that no leader can reach and whose role passes `includes_role`, each with the time from the
+/// displayed time `now` until its election timeout. Times are in µs.
 ///
 /// The result is empty in the asynchronous model, and for protocols that are not replicated logs.
 pub fn timeouts(world: &World, now: u64, includes_role: fn(NodeRole) -> bool) -> Vec<(NodeId, u64)> {

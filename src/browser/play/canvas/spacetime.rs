@@ -136,23 +136,23 @@ impl SpaceTime {
     /// Collects the inputs of the diagram's layout, except for the left edge, which depends on the zoom.
     fn diagram_window(&self, scene: &Scene<'_>, rows: Vec<f64>) -> Window {
         let viewport = &self.viewport;
-        let mut window = Window::default();
-        // `Window` is non-exhaustive, so its fields are set one by one.
-        window.width = viewport.width.get();
-        window.steps = viewport.has_event_axis();
-        window.shown = scene.shown;
-        window.size = (self.surface.width, self.surface.height);
-        window.rows = rows;
-        window.pointer = viewport.pointer.get().map(|(x, y)| Point { x, y });
-        window.perspective = scene.perspective;
-        window.selected = viewport.selected.get();
-        window.quorum = viewport.quorum_events.borrow().clone();
-        window.round = viewport.round.get();
-        window.beat = scene.narration.beat.cloned();
-        window.clocks = viewport.clocks.get();
-        window.rounds = viewport.has_round_axis();
-        window.back = viewport.back.get();
-        window
+        Window {
+            width: viewport.width.get(),
+            steps: viewport.has_event_axis(),
+            shown: scene.shown,
+            size: (self.surface.width, self.surface.height),
+            rows,
+            pointer: viewport.pointer.get().map(|(x, y)| Point { x, y }),
+            perspective: scene.perspective,
+            selected: viewport.selected.get(),
+            quorum: viewport.quorum_events.borrow().clone(),
+            round: viewport.round.get(),
+            beat: scene.narration.beat.cloned(),
+            clocks: viewport.clocks.get(),
+            rounds: viewport.has_round_axis(),
+            back: viewport.back.get(),
+            from: 0,
+        }
     }
 
     /// Zooms in while paused if an election is too short for its labels to fit, unless the user has chosen the view.

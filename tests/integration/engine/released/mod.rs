@@ -4,7 +4,7 @@
 mod stored;
 
 /// The Rust examples of the manual at 6ca13643.
-#[allow(dead_code, clippy::all, reason = "they stay as they were written")]
+#[allow(dead_code, unreachable_pub, clippy::all, reason = "they stay as they were written")]
 #[path = "../../../released/6ca13643"]
 #[rustfmt::skip]
 mod manual {

@@ -116,7 +116,7 @@ impl Run {
     /// Evaluates the liveness properties at time `at_ms`.
     pub(crate) fn judge(&mut self, at_ms: u64, conditions: Conditions<'_>) {
         let moment = Moment { event: self.event, at: at_ms * 1000 };
-        self.monitor.check_liveness(&moment, &conditions);
+        self.monitor.check_liveness(&moment, &conditions, Default::default(), &|_| None);
     }
 
     pub(crate) fn properties(&self) -> Vec<Property> {

@@ -18,7 +18,10 @@ fn invalid_json_is_rejected_with_its_location() {
     assert_text_rejected("", "not JSON: the text is empty");
     assert_text_rejected("{\n \"version\": 1,,", "not JSON: key must be a string at line 2 column 15");
     assert_text_rejected("{} {}", "not JSON: trailing characters at line 1 column 4");
-    assert_text_rejected(b"{\"a\": \"\0\xff\"}", "the file is not text, or is UTF-16 without a byte order mark; save it as plain text in UTF-8");
+    assert_text_rejected(
+        b"{\"a\": \"\0\xff\"}",
+        "the file is not text, or is UTF-16 without a byte order mark; save it as plain text in UTF-8",
+    );
     assert_text_rejected("[".repeat(100_000), "not JSON: recursion limit exceeded at line 1 column 128");
     assert_text_rejected("[1]", "the scenario: expected an object, found an array of 1");
     assert_text_rejected("null", "the scenario: expected an object, found null");

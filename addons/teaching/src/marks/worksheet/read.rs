@@ -9,16 +9,10 @@ use crate::marks::lock::Lock;
 use crate::marks::points::{Points, has_decimal_comma};
 use crate::marks::resubmission::Resubmission;
 use crate::marks::submissions::Submissions;
-use consensus_simulation::input::InputError;
 
 impl Worksheet {
     /// Locates the grades in the `file` from which `table` was parsed.
-    pub fn read(file: &[u8], table: &Table) -> Result<Worksheet, InputError> {
-        Ok(Worksheet::parse(file, table)?)
-    }
-
-    /// Works like [`Worksheet::read`], for callers that need to tell the errors apart.
-    pub fn parse(file: &[u8], table: &Table) -> Result<Worksheet, WorksheetError> {
+    pub fn read(file: &[u8], table: &Table) -> Result<Worksheet, WorksheetError> {
         let text = str::from_utf8(file).ok().filter(|text| !text.contains('\0'));
         let text = text.ok_or(WorksheetError::NotUtf8)?;
         let records = spans::records(text, table.separator());

@@ -46,9 +46,8 @@ impl ReachByMajorities {
         self.reachable_decisions(&config)
     }
 
-    /// Works like [`reaches`](Self::reaches), but returns `None` instead of `false` if the result is inconclusive,
-    /// because a majority was skipped or hit its step limit.
-    pub fn try_to_reach(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {
+    /// Returns whether a `wanted` command can be decided, or `None` if a majority was skipped or hit its step limit.
+    pub fn reaches(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {
         let config = self.config.clone();
         let mut is_complete = config.members.len() <= MAX_EXHAUSTIVE_NODES;
         for majority in quorums(config.members.len(), self.quorum_size) {

@@ -188,7 +188,7 @@ pub(super) struct Outcomes {
     pub handled_own_message: bool,
 }
 
-/// Works like [`all`], and also reports whether the reduction `own-messages` had an effect.
+/// Runs the handler for an event with every random choice and crash point. Also reports whether the reduction `own-messages` had an effect.
 pub(super) fn outcomes(
     handlers: &mut dyn ErasedProtocol,
     member: &Member,

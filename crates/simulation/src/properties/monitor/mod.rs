@@ -165,18 +165,10 @@ impl Monitor {
 
     /// Checks the liveness properties against the time bound in `conditions`, in O(n). Call this before
     /// [`Monitor::properties`], and periodically in a run that should stop at a violation.
-    pub fn check_liveness(&mut self, moment: &Moment, conditions: &Conditions<'_>) {
-        self.check_liveness_with(moment, conditions, Newcomers::default());
-    }
-
-    /// Checks liveness like [`Self::check_liveness`], but does not require that `newcomers` are added to the cluster.
-    fn check_liveness_with(&mut self, moment: &Moment, conditions: &Conditions<'_>, newcomers: Newcomers) {
-        self.check_liveness_for_clients(moment, conditions, newcomers, &|_| None);
-    }
-
-    /// Checks liveness like [`Monitor::check_liveness_with`], but exempts the requests of each client for which
+    ///
+    /// It does not require that `newcomers` are added to the cluster, and exempts the requests of each client for which
     /// `unreachable_leader` returns a possible leader that the client cannot reach.
-    pub(crate) fn check_liveness_for_clients(
+    pub fn check_liveness(
         &mut self,
         moment: &Moment,
         conditions: &Conditions<'_>,

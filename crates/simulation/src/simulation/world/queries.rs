@@ -120,7 +120,7 @@ impl World {
     pub(super) fn evaluated_monitor(&self, conditions: &Conditions<'_>) -> Monitor {
         let mut monitor = self.monitor.clone();
         let moment = Moment { event: self.last_event(), at: self.now };
-        monitor.check_liveness_for_clients(&moment, conditions, self.newcomers(), &|client| self.out_of_reach(client));
+        monitor.check_liveness(&moment, conditions, self.newcomers(), &|client| self.out_of_reach(client));
         monitor
     }
 

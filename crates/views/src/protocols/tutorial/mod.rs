@@ -2,7 +2,7 @@
 //! tests, which register the view.
 
 #[path = "../../../../engine/examples/primary_backup.rs"]
-#[allow(dead_code)]
+#[allow(dead_code, unreachable_pub)]
 mod primary_backup;
 mod view;
 

@@ -174,11 +174,7 @@ fn the_built_in_rules_can_be_added_one_by_one() {
     for (found, rule, act) in [
         (broken("raft", "acknowledge-before-fsync", CommitsAreDurable::default()), "Commits are durable", " commits "),
         (broken("raft", "truncate-unconditionally", CommitsAreDurable::default()), "Commits are durable", " loses "),
-        (
-            broken("raft", "truncate-unconditionally", CommittedEntriesStay),
-            "Committed entries stay",
-            " removes ",
-        ),
+        (broken("raft", "truncate-unconditionally", CommittedEntriesStay), "Committed entries stay", " removes "),
         (broken("paxos", "count-messages", DecisionsAreChosen::default()), "Decisions are chosen", " decides "),
     ] {
         assert!(found.starts_with(rule) && found.contains(act), "{found}");
