@@ -202,7 +202,7 @@ pub struct UnusedLines {
     /// The number of that line, counted from 1.
     pub line: u32,
     /// The beginning of that line.
-    pub example: String,
+    pub(crate) example: String,
 }
 
 impl fmt::Display for UnusedLines {

@@ -93,7 +93,7 @@ pub struct Audit {
     /// Explains which rules were not fully checked, and what the log would need for a full check.
     pub unchecked: Vec<String>,
     /// Whether every event was read and checked, without a suspicion. A rule without any events needs no check.
-    pub is_complete: bool,
+    pub(crate) is_complete: bool,
 }
 
 impl Audit {

@@ -137,8 +137,8 @@ impl UnknownName {
     kinds = KIND_MEANINGS.join(", ")
 )]
 pub struct UnknownMeaningError {
-    pub name: String,
-    pub meaning: String,
+    pub(crate) name: String,
+    pub(crate) meaning: String,
 }
 
 impl Names {

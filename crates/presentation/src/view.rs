@@ -40,13 +40,13 @@ pub struct ViewOptions {
 #[derive(Default)]
 pub struct ViewCache {
     /// What a node knows about the others.
-    pub known: KnownWorlds,
+    pub(crate) known: KnownWorlds,
     /// The inspected node before its last event.
-    pub before: WorldBefore,
+    pub(crate) before: WorldBefore,
     /// The search state of the event list.
-    pub search: events::Search,
+    pub(crate) search: events::Search,
     /// The progress curve.
-    pub story: curve::StoryCache,
+    pub(crate) story: curve::StoryCache,
     /// The history of the nodes' variables, for visualising single-value consensus.
     pub past: Past,
 }

@@ -60,7 +60,7 @@ pub struct Evidence {
     /// Whether the stage shows the epoch of every node. Epochs are hidden while all nodes follow one leader.
     pub shows_node_epochs: bool,
     /// Whether the stage shows the epoch of every entry. Epochs are hidden while they would all be the same.
-    pub shows_entry_epochs: bool,
+    pub(crate) shows_entry_epochs: bool,
 }
 
 impl Evidence {

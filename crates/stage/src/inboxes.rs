@@ -11,12 +11,12 @@ pub struct Waiting {
     pub id: u32,
     pub from: NodeId,
     pub to: NodeId,
-    pub kind: MessageKind,
+    pub(crate) kind: MessageKind,
     pub sign: Sign,
     /// Whether it has taken longer than the network's bound.
-    pub late: bool,
+    pub(crate) late: bool,
     /// Whether it can have an effect; see [`matters`](super::flights::matters).
-    pub matters: bool,
+    pub(crate) matters: bool,
     /// Whether it waits for someone to deliver it. Otherwise it has reached a paused node.
     pub(crate) is_held: bool,
 }
@@ -30,7 +30,7 @@ pub struct Inboxes {
     /// Whether the user delivers each message manually, by clicking it.
     pub by_hand: bool,
     /// Whether waiting messages are expected in this run. Message paths then leave space even for empty inboxes.
-    pub expected: bool,
+    pub(crate) expected: bool,
     /// Whether a beat (one narrated step of the run) is being shown.
     pub is_narrated: bool,
     /// Whether a lesson asks what the moving messages will do.
@@ -40,7 +40,7 @@ pub struct Inboxes {
     /// The shapes of the moving messages.
     pub glyphs: BTreeSet<Glyph>,
     /// Whether a lost message is being drawn.
-    pub loses: bool,
+    pub(crate) loses: bool,
     /// Whether an adversary withholds a message that is drawn on its lane.
     pub(crate) withholds: bool,
     /// The number of late messages that are still on their way.

@@ -69,21 +69,21 @@ impl<'a> FrameState<'a> {
 /// A message that is drawn between its sender and its receiver.
 #[derive(Clone, Debug)]
 pub struct Moving {
-    pub id: u32,
+    pub(crate) id: u32,
     /// Whether it is still in flight, so that its details can be opened.
-    pub is_selectable: bool,
+    pub(crate) is_selectable: bool,
     pub from: NodeId,
     pub to: NodeId,
     pub sign: Sign,
     /// The fraction of its path that it has travelled, from 0 to 1.
-    pub part: f64,
+    pub(crate) part: f64,
     /// Whether it is a reply.
-    pub answer: bool,
+    pub(crate) answer: bool,
     /// Whether it will have no effect.
-    pub idle: bool,
-    pub lost: bool,
+    pub(crate) idle: bool,
+    pub(crate) lost: bool,
     /// Whether its path is emphasised with its colour and an arrowhead. Otherwise the path is a thin line.
-    pub traced: bool,
+    pub(crate) traced: bool,
 }
 
 impl Moving {

@@ -48,7 +48,7 @@ pub struct Opened {
     /// The types of its messages, in the order in which they first appear.
     pub types: Vec<String>,
     /// The file names.
-    pub files: Vec<String>,
+    pub(crate) files: Vec<String>,
     /// The unrecognised names, with the user's mappings.
     pub names: Vec<Naming>,
     /// The original files, for parsing them again when a mapping changes. Empty if all names are recognised.

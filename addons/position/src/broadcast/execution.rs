@@ -14,9 +14,9 @@ use consensus_simulation::english::{and, form};
 /// A message of a diagram.
 #[derive(Clone, Debug)]
 pub struct Message<'a> {
-    pub name: &'a str,
+    pub(crate) name: &'a str,
     /// Its first send, if the diagram has one.
-    pub send: Option<Cell>,
+    pub(crate) send: Option<Cell>,
     /// Its entry in the clocks: the row of its sender, or a number after the last row.
     pub(super) sender: usize,
     /// Its sequence number at the sender, starting at 1.
@@ -35,10 +35,10 @@ pub(super) struct Delivery {
 /// An analysed diagram. Messages are identified by their index in `messages`, where causes precede their effects.
 #[derive(Clone, Debug)]
 pub struct Execution<'a> {
-    pub diagram: &'a Diagram,
-    pub messages: Vec<Message<'a>>,
+    pub(crate) diagram: &'a Diagram,
+    pub(crate) messages: Vec<Message<'a>>,
     /// All events. Unless they form a cycle, each message is sent before it arrives.
-    pub order: Vec<Cell>,
+    pub(crate) order: Vec<Cell>,
     /// Arrivals that form a causal cycle, if any. Each one's message is sent after the next arrival in the cycle.
     pub(super) cycle: Vec<Cell>,
     /// For each row, its deliveries without repetitions.

@@ -58,7 +58,7 @@ pub struct Mark {
     /// Whether the answer is right, wrong, missing or undecided.
     pub status: Status,
     /// The grade, or a sentence that says why there is none.
-    pub grade: Result<Grade, String>,
+    pub(crate) grade: Result<Grade, String>,
     /// The link that was marked, from its `#` on, if it can be opened.
     pub link: Option<String>,
     /// Sentences that a lecturer should read before relying on the mark.
@@ -66,22 +66,22 @@ pub struct Mark {
     /// The student ID for which the link was made, if the homework is personal.
     pub student: Option<String>,
     /// The right answers to a practice set.
-    pub score: Option<Score>,
+    pub(crate) score: Option<Score>,
     /// Whether the link can be read, but was made for other homework, or for another version of this one.
-    pub is_foreign: bool,
+    pub(crate) is_foreign: bool,
     /// The reasons why the status alone does not settle the points.
     pub flags: Vec<Flag>,
     /// The right answers to a practice set, if its link has an ID that is not this student's.
-    pub other_score: Option<Score>,
+    pub(crate) other_score: Option<Score>,
 }
 
 /// How many questions a student has answered correctly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Score {
     /// The number of right answers.
-    pub right: usize,
+    pub(crate) right: usize,
     /// The number of questions.
-    pub of: usize,
+    pub(crate) of: usize,
 }
 
 impl Mark {

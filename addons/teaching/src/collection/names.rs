@@ -42,7 +42,7 @@ pub enum LookupError {
 /// A reference by name from a collection to the file of an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Name {
-    pub part: Part,
+    pub(crate) part: Part,
     pub name: String,
 }
 

@@ -43,5 +43,5 @@ pub enum HandoutError {
 #[error("{}", words::bad_id(*.max_chars))]
 pub struct StudentIdError {
     /// The maximum length of an ID.
-    pub max_chars: usize,
+    pub(crate) max_chars: usize,
 }

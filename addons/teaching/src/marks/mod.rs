@@ -74,11 +74,11 @@ pub struct Class {
     /// The submissions, one per row.
     pub table: Table,
     /// The challenges to choose from.
-    pub challenges: Vec<Rc<Challenge>>,
+    pub(crate) challenges: Vec<Rc<Challenge>>,
     /// The practice set that the links answer, if any.
-    pub set: Option<Rc<PracticeSet>>,
+    pub(crate) set: Option<Rc<PracticeSet>>,
     /// The indexes of the assignments that the most rows answer. The first one is the default.
-    pub likely: Vec<usize>,
+    pub(crate) likely: Vec<usize>,
     /// The original bytes of the table's file, if available, for writing points into it.
     pub file: Option<Rc<[u8]>>,
     /// Whether the practice set was decoded from the students' links, rather than supplied by the lecturer.

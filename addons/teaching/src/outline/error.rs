@@ -58,9 +58,9 @@ pub enum EntryError {
 #[error("{}", words::in_entry(.title, &.cause.to_string()))]
 pub struct StudentsCopyError {
     /// The title of the item.
-    pub title: String,
+    pub(crate) title: String,
     /// What is wrong with the item.
-    pub cause: Box<StudentsCopyProblem>,
+    pub(crate) cause: Box<StudentsCopyProblem>,
 }
 
 /// The cause of a [`StudentsCopyError`].

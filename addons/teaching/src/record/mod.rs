@@ -80,11 +80,11 @@ impl Score {
 /// How much [`Record::merge`] has added to a record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Added {
-    pub lessons: usize,
-    pub challenges: usize,
-    pub answers: usize,
+    pub(crate) lessons: usize,
+    pub(crate) challenges: usize,
+    pub(crate) answers: usize,
     /// Whether the record has changed at all.
-    pub anything: bool,
+    pub(crate) anything: bool,
 }
 
 impl Record {

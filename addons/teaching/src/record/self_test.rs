@@ -45,9 +45,9 @@ pub struct Weakness {
     /// The kind of the first question that was answered wrongly.
     pub kind: &'static Kind,
     /// The topic's results in this test.
-    pub in_test: Score,
+    pub(crate) in_test: Score,
     /// The topic's results in all tests and practice, this test included.
-    pub overall: Score,
+    pub(crate) overall: Score,
 }
 
 impl Item {

@@ -56,7 +56,7 @@ pub struct Hit {
 pub struct Marked {
     pub text: String,
     /// Ranges of bytes, ascending and disjoint.
-    pub marks: Vec<Range<usize>>,
+    pub(crate) marks: Vec<Range<usize>>,
 }
 
 impl Marked {

@@ -97,7 +97,7 @@ pub enum PropertyKind {
 #[derive(Clone, Debug)]
 pub struct Path<M: Model> {
     /// The initial state from which the path starts.
-    pub start: M::State,
+    pub(crate) start: M::State,
     /// Each action, with the state that it leads to.
     pub steps: Vec<(M::Action, M::State)>,
 }

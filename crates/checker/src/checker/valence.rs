@@ -30,7 +30,7 @@ pub struct ReachableDecisions {
     /// The number of distinct states that the search visited.
     pub states: u64,
     /// The number of states on the longest path that the search followed.
-    pub depth: u32,
+    pub(crate) depth: u32,
 }
 
 /// The valence of a configuration.

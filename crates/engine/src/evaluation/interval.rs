@@ -6,9 +6,9 @@ pub struct Interval {
     /// The start time, in µs.
     pub from_us: u64,
     /// The end time, in µs, or the current time if the interval is still open.
-    pub to_us: u64,
+    pub(crate) to_us: u64,
     /// Whether the interval is still open.
-    pub goes_on: bool,
+    pub(crate) goes_on: bool,
 }
 
 impl Interval {

@@ -124,9 +124,9 @@ pub enum SolutionError {
 #[error("steps[{step}].{cause}")]
 pub struct LessonError {
     /// The index of the step.
-    pub step: usize,
+    pub(crate) step: usize,
     /// What is wrong with the step.
-    pub cause: LessonProblem,
+    pub(crate) cause: LessonProblem,
 }
 
 /// The cause of a [`LessonError`].

@@ -6,7 +6,7 @@ use consensus_views::geometry::Point;
 /// An outline of straight lines.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Path {
-    pub start: Point,
+    pub(crate) start: Point,
     pub segments: Vec<Segment>,
 }
 

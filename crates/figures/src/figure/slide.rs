@@ -63,12 +63,12 @@ const MAX_TEXT_COLUMNS: usize = 3;
 
 /// The content of one slide.
 pub struct Slide {
-    pub title: String,
+    pub(crate) title: String,
     /// The paragraphs below the title.
-    pub lead: Vec<String>,
-    pub caption: String,
+    pub(crate) lead: Vec<String>,
+    pub(crate) caption: String,
     /// The page number, as in "3 / 12".
-    pub page: String,
+    pub(crate) page: String,
     sheet: Sheet,
     /// Empty if no property is violated.
     violation_heading: String,

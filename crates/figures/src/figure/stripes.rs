@@ -13,8 +13,8 @@ const UNSETTLED: Stroke = Stroke::dashed(Ink::Soft, 1.0);
 /// What one log has between two columns.
 #[derive(Clone)]
 pub struct Stripes {
-    pub parts: Vec<(Segment, Fill)>,
-    pub problem: Problem,
+    pub(crate) parts: Vec<(Segment, Fill)>,
+    pub(crate) problem: Problem,
 }
 
 impl Stripes {

@@ -29,16 +29,16 @@ const CELL_PADDING: i32 = 12;
 /// A command or a value in its box.
 #[derive(Clone)]
 pub struct Cell {
-    pub text: String,
-    pub colour: Option<u8>,
+    pub(crate) text: String,
+    pub(crate) colour: Option<u8>,
     /// The style, which shows the entry's status, such as stored or committed.
-    pub style: EntryStyle,
+    pub(crate) style: EntryStyle,
     /// The small text in its upper right corner.
-    pub corner: String,
+    pub(crate) corner: String,
     /// The colour of a second frame.
-    pub frame: Option<Ink>,
+    pub(crate) frame: Option<Ink>,
     /// What a screen reader says after its text, such as the status of a log entry.
-    pub description: String,
+    pub(crate) description: String,
 }
 
 impl Cell {

@@ -44,19 +44,19 @@ pub struct Confirmation {
     /// The command's short name, such as "A3".
     pub name: String,
     /// The node that committed it.
-    pub leader: NodeId,
+    pub(crate) leader: NodeId,
     /// The other nodes whose acknowledgements had arrived by then.
     pub acknowledged: NodeSet,
     /// Whether the command is the value of a single-decree protocol, as opposed to a log entry.
-    pub decides: bool,
+    pub(crate) decides: bool,
     /// How many nodes the leader knew to have stored the command at the commit, including itself.
     pub have: usize,
     /// The number of cluster members.
-    pub nodes: usize,
+    pub(crate) nodes: usize,
     /// How many messages were answered later, or never.
-    pub late: usize,
+    pub(crate) late: usize,
     /// The time from the first message to the commit, µs.
-    pub took: u64,
+    pub(crate) took: u64,
     /// The event in which the leader broadcast the command.
     pub round: u32,
     /// The time of that broadcast, in µs.
@@ -64,7 +64,7 @@ pub struct Confirmation {
     /// The time of the last reply or of the commit, whichever is later, in µs.
     pub to: u64,
     /// The rule by which it was committed.
-    pub rule: Option<&'static str>,
+    pub(crate) rule: Option<&'static str>,
 }
 
 /// How far before a commit its broadcast is searched for, in µs.
@@ -171,7 +171,7 @@ pub struct Summary {
     /// The longest period without a leader since the first election, in µs.
     pub longest_gap: u64,
     /// The time so far, µs.
-    pub now: u64,
+    pub(crate) now: u64,
 }
 
 impl Summary {

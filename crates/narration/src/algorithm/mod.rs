@@ -85,8 +85,8 @@ pub struct Line {
     pub id: &'static str,
     /// Its number on the page, from 1.
     pub number: usize,
-    pub text: &'static str,
-    pub indented: bool,
+    pub(crate) text: &'static str,
+    pub(crate) indented: bool,
     /// Whether the line is highlighted, because the node executed it in the last event.
     pub lit: bool,
     /// Whether the line is struck out, because the run's variant omits it.

@@ -162,11 +162,11 @@ pub struct Fold {
     /// The first event of each candidacy, view change, election or ballot that begins here and fails.
     pub failed: Vec<u32>,
     /// Whether all of these are still under way at the end of the beat.
-    pub under_way: bool,
+    pub(crate) under_way: bool,
     /// Whether the last ballot is still under way, although an earlier one has failed.
     pub(crate) last_is_open: bool,
     /// The ballots that earlier beats left undecided, and that a quorum rejects here.
-    pub ended: Vec<u64>,
+    pub(crate) ended: Vec<u64>,
     /// For duelling proposers, the `failed` ballots whose Accept is rejected because of another node's higher ballot.
     /// Empty unless they make up more than half of `failed`.
     pub preempted: Vec<u32>,

@@ -31,7 +31,7 @@ pub struct Client {
     /// The node that replied, or else the node that the client contacted last.
     pub node: NodeId,
     /// The number of requests sent, including retries and redirections.
-    pub requests: usize,
+    pub(crate) requests: usize,
     /// The number of retries after a timeout.
     pub timeouts: usize,
     /// Whether the client is still waiting for a node that was down at the last request or has crashed since.
@@ -39,7 +39,7 @@ pub struct Client {
     /// The reply as text: "OK", "failed", "empty" or the value that was read.
     pub reply: Option<String>,
     /// The time from its first request until the reply, or until now, µs.
-    pub elapsed: u64,
+    pub(crate) elapsed: u64,
     /// The answer, if the visitor has sent a read.
     pub reading: Option<Reading>,
 }

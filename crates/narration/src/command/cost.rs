@@ -25,7 +25,7 @@ pub struct Cost {
     /// The writes to the disks of all nodes.
     pub writes: u32,
     /// Whether an election took place or was attempted before the reply. Its cost is not counted.
-    pub has_election: bool,
+    pub(crate) has_election: bool,
 }
 
 /// The messages of one kind from one node to another.

@@ -14,7 +14,7 @@ use consensus_views::state::{requests, run, waiting};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommandProgress {
     /// The nodes that have the command in their logs. Empty once any node has applied it.
-    pub logged: NodeSet,
+    pub(crate) logged: NodeSet,
     /// Whether the command was in a log, and has since disappeared from all of them.
     pub(crate) is_removed: bool,
     /// The nodes that have applied the command since they last started.
@@ -22,15 +22,15 @@ pub struct CommandProgress {
     /// The running nodes that have not applied the command.
     pub lacking: NodeSet,
     /// The maximum number of times that any one node has delivered the command, including skipped duplicates.
-    pub deliveries: usize,
+    pub(crate) deliveries: usize,
     /// The maximum number of times that any one node has applied the command.
-    pub effects: usize,
+    pub(crate) effects: usize,
     /// Whether the client has its reply.
     pub is_answered: bool,
     /// Two nodes that have applied the same commands and have different states.
-    pub apart: Option<(NodeId, NodeId)>,
+    pub(crate) apart: Option<(NodeId, NodeId)>,
     /// Whether several nodes are up, and all of them have the same state.
-    pub is_uniform: bool,
+    pub(crate) is_uniform: bool,
     /// The name of a later write by the visitor that has taken effect before this retried write.
     pub(crate) overtaken_by: Option<String>,
     /// Whether any node has ever applied the command.

@@ -21,8 +21,8 @@ const EMPTY: &str = "empty";
 /// The value of a variable, as one node has reported it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reading {
-    pub node: NodeId,
-    pub variable: String,
+    pub(crate) node: NodeId,
+    pub(crate) variable: String,
     pub value: String,
     /// The newest write that was acknowledged before the read, and that the value does not reflect.
     pub missed: Option<String>,

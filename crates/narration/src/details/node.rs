@@ -34,7 +34,7 @@ pub struct LastEvent {
     pub event: u32,
     pub text: String,
     /// The line of pseudocode at which the handler ended.
-    pub rule: Option<&'static str>,
+    pub(crate) rule: Option<&'static str>,
 }
 
 /// Caches the simulation state before the inspected node's last event, because restoring it takes a replay.
@@ -53,17 +53,17 @@ struct CachedWorld {
 /// The state of a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeDetail {
-    pub id: NodeId,
+    pub(crate) id: NodeId,
     /// Why the node is down, or `None` if it is up.
     pub not_up: Option<&'static str>,
-    pub role: &'static str,
+    pub(crate) role: &'static str,
     pub last: Option<LastEvent>,
     /// The variables on its disk.
     pub durable: Vec<Variable>,
     /// The variables in its memory.
     pub volatile: Vec<Variable>,
     /// Its armed timers, with the time until they fire, µs.
-    pub timers: Vec<(&'static str, u64)>,
+    pub(crate) timers: Vec<(&'static str, u64)>,
     /// The same timers with their purposes.
     pub pending: Vec<PendingTimer>,
     /// Whether its disk is writing.

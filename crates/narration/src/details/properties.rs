@@ -42,7 +42,7 @@ pub struct BrokenAssumption {
     /// A short description of the cause.
     pub by: String,
     /// Whether safety properties may depend on it.
-    pub safety: bool,
+    pub(crate) safety: bool,
 }
 
 /// The properties and the broken assumptions.

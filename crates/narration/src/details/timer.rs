@@ -6,7 +6,7 @@ use consensus_protocols::protocol::TimerPurpose;
 #[derive(Clone, Debug, PartialEq)]
 pub struct PendingTimer {
     pub name: &'static str,
-    pub purpose: TimerPurpose,
+    pub(crate) purpose: TimerPurpose,
     /// The time until the timer fires, in µs. `None` if the user schedules events by hand or the node is paused.
     pub due_us: Option<u64>,
     /// A sentence that says what the node does when the timer fires.

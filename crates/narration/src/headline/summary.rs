@@ -25,10 +25,10 @@ pub enum Fact {
 pub struct Summary {
     pub title: Vec<Claim>,
     /// The emphasised claim, shown in bold below the title.
-    pub stress: Option<Claim>,
+    pub(crate) stress: Option<Claim>,
     /// The claims that follow in normal type.
-    pub body: Vec<Claim>,
-    pub facts: Vec<Fact>,
+    pub(crate) body: Vec<Claim>,
+    pub(crate) facts: Vec<Fact>,
     /// The things to try, the best one first.
     pub suggestions: Vec<Suggestion>,
     /// The stall that the claims explain, if there is one.

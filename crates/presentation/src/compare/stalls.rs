@@ -19,7 +19,7 @@ pub struct Stall {
     /// The main reason: that of the longest spell, or of the last spell if the run has not recovered.
     pub reason: Reason,
     /// The event count at a moment when the main reason applied.
-    pub event: u32,
+    pub(crate) event: u32,
     /// The significant spells in time order: the longest, any that is long enough to be a stall itself, and the last if
     /// the run has not recovered. The stall starts at the last commit, which can be before its first spell.
     pub spells: Vec<Spell>,

@@ -100,7 +100,7 @@ pub struct Run {
     /// decided.
     pub curve: Vec<u64>,
     /// The first of the protocol's safety properties that was violated.
-    pub violated: Option<&'static str>,
+    pub(crate) violated: Option<&'static str>,
     /// Whether every running node had made all required progress by the time limit.
     pub finished: bool,
 }

@@ -92,7 +92,7 @@ pub struct Square {
     pub row: Row,
     pub column: Column,
     /// Whether one node crashes.
-    pub crash: bool,
+    pub(crate) crash: bool,
 }
 
 /// What a run did, and whether theory promises it.

@@ -39,7 +39,7 @@ pub struct Timeout {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimingChart {
-    pub measure: Measure,
+    pub(crate) measure: Measure,
     pub samples: Vec<Sample>,
     /// It is empty if the protocol has neither a failure detector nor rounds.
     pub timeouts: Vec<Timeout>,

@@ -22,7 +22,7 @@ pub struct Baseline {
     pub(super) scenario: Scenario,
     pub failover: Option<Failover>,
     /// Whether the visitor had acted on single messages.
-    pub had_message_faults: bool,
+    pub(crate) had_message_faults: bool,
     /// The time of the crash to which the failover belongs.
     crashed_at: Option<u64>,
 }

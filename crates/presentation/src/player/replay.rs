@@ -111,7 +111,7 @@ pub fn continue_replay(player: &mut Player) -> bool {
 #[derive(Clone, Debug)]
 pub struct StallReplay {
     pub label: &'static str,
-    pub scenario: Arc<Scenario>,
+    pub(crate) scenario: Arc<Scenario>,
 }
 
 /// Returns the replays to offer below the headline. Unlike its suggestions, they can change several settings at once.

@@ -9,5 +9,5 @@ pub struct BranchLine {
     /// The time up to which the branch has been simulated, in µs.
     pub until: u64,
     /// A description of the user's last intervention on this branch.
-    pub last_action: String,
+    pub(crate) last_action: String,
 }

@@ -17,11 +17,11 @@ pub struct Clock {
     /// The moment that the page shows, in µs.
     pub now: u64,
     /// The time up to which the run has been simulated, in µs.
-    pub head: u64,
+    pub(crate) head: u64,
     /// The number of events up to the displayed moment.
     pub event: u32,
     /// The number of computed events.
-    pub events: u32,
+    pub(crate) events: u32,
     /// Whether the run is playing.
     pub playing: bool,
     /// Simulated seconds per real second.
@@ -31,7 +31,7 @@ pub struct Clock {
     /// Whether the user delivers messages manually, and so can continue the run even if `over` is set.
     pub by_hand: bool,
     /// The error that ended the run.
-    pub refused: Option<String>,
+    pub(crate) refused: Option<String>,
     /// Whether playback is fast-forwarding because no in-flight message carries new information.
     pub quiet: bool,
     /// The branches; the first is the original run.

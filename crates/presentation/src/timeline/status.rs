@@ -6,15 +6,15 @@ use super::goal::RunUntil;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PlaybackStatus {
     /// The simulated time that the page displays, in µs. It is at or after the time of the last event.
-    pub shown: u64,
+    pub(crate) shown: u64,
     /// Whether the run is playing.
-    pub playing: bool,
+    pub(crate) playing: bool,
     /// Simulated seconds per real second.
-    pub speed: f64,
+    pub(crate) speed: f64,
     /// Whether playback is fast-forwarding because no in-flight message carries new information.
-    pub quiet: bool,
+    pub(crate) quiet: bool,
     /// The most recent "run until" request and its outcome.
-    pub run_until: Option<RunUntil>,
+    pub(crate) run_until: Option<RunUntil>,
 }
 
 impl PlaybackStatus {

@@ -10,7 +10,7 @@ const MAX_DOUBLINGS: u64 = 20;
 #[derive(Clone, Copy, Debug)]
 pub struct Backoff {
     /// The initial range, in microseconds.
-    pub first: (u64, u64),
+    pub(crate) first: (u64, u64),
     /// The longest wait, in microseconds.
     longest: u64,
 }

@@ -59,7 +59,7 @@ impl Timer for Retransmit {
 #[derive(Clone, Debug)]
 pub struct LinkConfig {
     /// Whether messages are acknowledged, and retransmitted until then.
-    pub retransmit: bool,
+    pub(crate) retransmit: bool,
     /// The range of the retransmission timeout, in microseconds. Back-off is measured in *rounds* of this length.
     timeout: (u64, u64),
     /// The maximum interval between retransmissions, in rounds; at least 1.

@@ -10,12 +10,12 @@ use consensus_protocols::protocol::{Command, Membership, NodeSet};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Newcomers {
     /// The nodes that cannot catch up with the leader.
-    pub unreachable: NodeSet,
+    pub(crate) unreachable: NodeSet,
     /// The nodes that can depose the leader by raising their term.
-    pub disruptive: NodeSet,
+    pub(crate) disruptive: NodeSet,
     /// The unreachable or disruptive nodes that a client keeps asking to add. Such a request can block every other
     /// membership change.
-    pub requested: NodeSet,
+    pub(crate) requested: NodeSet,
 }
 
 impl Newcomers {

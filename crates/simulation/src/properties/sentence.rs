@@ -11,11 +11,11 @@ use std::sync::Arc;
 /// for epochs.
 pub struct Words<'a> {
     /// Formats a value.
-    pub value: &'a dyn Fn(Value) -> String,
+    pub(crate) value: &'a dyn Fn(Value) -> String,
     /// Formats an epoch in the protocol's notation ("7", or "3.1" for a ballot of node 1).
-    pub epoch: &'a dyn Fn(u64) -> String,
+    pub(crate) epoch: &'a dyn Fn(u64) -> String,
     /// Formats a client as the subject of a sentence ("client b").
-    pub client: &'a dyn Fn(ClientId) -> String,
+    pub(crate) client: &'a dyn Fn(ClientId) -> String,
 }
 
 impl<'a> Words<'a> {

@@ -48,5 +48,5 @@ pub struct Violation {
     /// The event that violated it, and when.
     pub moment: Moment,
     /// A description of the violation.
-    pub why: Sentence,
+    pub(crate) why: Sentence,
 }

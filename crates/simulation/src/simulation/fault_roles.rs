@@ -7,25 +7,25 @@ use std::convert::Infallible;
 /// A step of a script, with the node that led when the step was first executed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepRole {
-    pub at_us: u64,
-    pub verb: Verb,
+    pub(crate) at_us: u64,
+    pub(crate) verb: Verb,
     pub leader: Option<NodeId>,
 }
 
 /// The nodes that turned Byzantine in a run, with the node that led at that moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ByzantineRole {
-    pub nodes: NodeSet,
+    pub(crate) nodes: NodeSet,
     /// For each twin, the honest nodes that hear it.
-    pub audiences: [NodeSet; 2],
-    pub leader: Option<NodeId>,
+    pub(crate) audiences: [NodeSet; 2],
+    pub(crate) leader: Option<NodeId>,
 }
 
 /// The roles at the faults of a run, as far as they are known.
 #[derive(Clone, Debug, Default)]
 pub struct FaultRoles {
-    pub steps: Vec<StepRole>,
-    pub byzantine: Option<ByzantineRole>,
+    pub(crate) steps: Vec<StepRole>,
+    pub(crate) byzantine: Option<ByzantineRole>,
 }
 
 /// What a lasting fault and its repair have in common.

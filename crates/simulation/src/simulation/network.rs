@@ -24,7 +24,7 @@ pub struct InFlight {
     /// The index of its kind in the protocol's message kinds.
     pub kind: u8,
     /// Whether the message is still in flight. If not, its storage slot can be reused.
-    pub live: bool,
+    pub(crate) live: bool,
     /// Whether it waits for a manual delivery.
     pub held: bool,
     /// The time at which it was sent, in µs.
@@ -34,7 +34,7 @@ pub struct InFlight {
     /// The event in which it was sent.
     pub sent: u32,
     /// The sequence number of its arrival in the event queue. Other queue entries for its slot are stale.
-    pub seq: u64,
+    pub(crate) seq: u64,
 }
 
 /// What the network does with a message.

@@ -34,9 +34,6 @@ pub enum VerbError {
     NeedsManualScheduler,
     #[error("destabilize, stabilize and the steps of the adversary are for the random scheduler")]
     NeedsRandomScheduler,
-    /// No step fails for this reason. The variant remains for programs that name it.
-    #[error("only the asynchronous model allows an adversary")]
-    NeedsAsynchronousModel,
     #[error(transparent)]
     Role(#[from] RoleError),
     #[error("the step names {node} twice, by its number and by its role")]

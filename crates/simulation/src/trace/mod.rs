@@ -80,7 +80,7 @@ pub struct TraceMessage {
     /// The protocol-specific fields, by name.
     pub fields: Fields,
     /// The name of its [phase](ProtocolModel::phases).
-    pub phase: Option<&'static str>,
+    pub(crate) phase: Option<&'static str>,
     /// If the sender is Byzantine, which of its two copies of the protocol (twins) sent the message: 0 or 1.
     pub twin: Option<u8>,
     /// The id of the original if this is a duplicate, and otherwise `id`.

@@ -54,8 +54,6 @@ pub enum NoteKind {
     Index,
     /// The nodes that a node still reaches.
     Reaches,
-    /// No longer used: the headline says what two disagreeing nodes have committed.
-    Said,
     /// The number of late messages.
     Late,
     /// What is wrong with all links.

@@ -59,7 +59,7 @@ pub struct Board {
     /// The "≠" sign above the first conflicting entries.
     pub unequal: Option<Rect>,
     /// Always `None`: the description of a violated property goes below the rows.
-    pub aside: Option<Rect>,
+    pub(crate) aside: Option<Rect>,
     /// The facts that do not fit beside their nodes, as sentences below the rows.
     pub footnotes: Vec<String>,
     pub legend: Legend,

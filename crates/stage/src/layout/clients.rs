@@ -32,7 +32,7 @@ const FOLLOWED_WIDTH: f64 = 1.8;
 pub struct ClientBox {
     pub area: Rect,
     /// The bounding box of the line between the client and its node. It is empty if there is no line.
-    pub arrow: Rect,
+    pub(crate) arrow: Rect,
     /// The area below the box, with the client's command and the state of that command, if they fit.
     pub words: Option<(Rect, [String; 2])>,
     /// Whether those two texts have a line each.

@@ -49,7 +49,7 @@ pub(super) enum Folding {
 pub struct Content<'a> {
     pub cluster: &'a Cluster,
     pub logs: &'a Logs,
-    pub picture: &'a Picture,
+    pub(crate) picture: &'a Picture,
     pub problem: Problem,
     pub inboxes: &'a Inboxes,
     /// The facts that are shown beside the nodes, such as terms and timers.

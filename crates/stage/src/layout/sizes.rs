@@ -197,7 +197,7 @@ pub struct Sizes {
     /// The gap between two log columns.
     pub gap: f64,
     /// Always 0, because stripes take the place of the indexes that have no column.
-    pub skip: f64,
+    pub(crate) skip: f64,
     /// The number of log columns that fit.
     pub columns: u64,
     /// The height of a row.

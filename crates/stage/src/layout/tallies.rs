@@ -25,7 +25,7 @@ const MAX_SEATS: usize = 9;
 pub struct PlacedTally {
     pub area: Rect,
     /// The kind of message that is counted.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// The number of nodes that have been heard.
     pub have: usize,
     /// The number of nodes that are required.

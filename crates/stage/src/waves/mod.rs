@@ -37,8 +37,8 @@ enum Priority {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wave {
     pub kind: MessageKind,
-    pub senders: NodeSet,
-    pub receivers: NodeSet,
+    pub(crate) senders: NodeSet,
+    pub(crate) receivers: NodeSet,
     /// The ids of its messages.
     pub messages: Vec<u32>,
     key: Key,

@@ -30,7 +30,7 @@ const MAX_SEARCHED_MESSAGES: usize = 400;
 pub struct NetworkStatus {
     pub bound: Bound,
     /// The last messages between nodes, the oldest first.
-    pub delays: Vec<Delay>,
+    pub(crate) delays: Vec<Delay>,
     /// The clock of each node. Empty in the asynchronous model, where no node can rely on its clock.
     pub clocks: Vec<NodeClock>,
     /// The step with which a visitor can change the network.
@@ -53,8 +53,8 @@ pub enum Bound {
 /// How long a message took, or has taken so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Delay {
-    pub us: u64,
-    pub late: bool,
+    pub(crate) us: u64,
+    pub(crate) late: bool,
 }
 
 /// The clock of a node.
@@ -63,9 +63,9 @@ pub struct NodeClock {
     /// The clock's reading, µs.
     pub shows_us: u64,
     /// By how much it is ahead of the true time, µs.
-    pub ahead_us: i64,
+    pub(crate) ahead_us: i64,
     /// The microseconds that it gains in each second.
-    pub ppm: i32,
+    pub(crate) ppm: i32,
 }
 
 impl NetworkStatus {

@@ -46,7 +46,7 @@ pub struct EntryReferences {
 /// A message in flight.
 pub struct Sent<'a> {
     pub world: &'a World,
-    pub flight: &'a InFlight,
+    pub(crate) flight: &'a InFlight,
     pub contents: Contents,
     pub references: EntryReferences,
     slot: u32,
@@ -126,7 +126,7 @@ pub struct Speech {
     /// role, because the sender may have another one by now.
     pub role: Option<(NodeRole, &'static str)>,
     /// The sentence without its subject and full stop, as in "votes for n1 in term 2".
-    pub predicate: String,
+    pub(crate) predicate: String,
 }
 
 impl Speech {

@@ -66,7 +66,7 @@ pub struct List {
     /// Whether it has anything before the first column.
     pub earlier: bool,
     /// Its last committed entry, if the columns show none of its committed entries.
-    pub last_committed: Option<Cell>,
+    pub(crate) last_committed: Option<Cell>,
 }
 
 /// The commit line of one side of the network, drawn after its last committed entry.
@@ -75,7 +75,7 @@ pub struct Line {
     /// The number of columns before the line.
     pub after: usize,
     /// Always false, because a side's line shows what that side knows.
-    pub known_elsewhere: bool,
+    pub(crate) known_elsewhere: bool,
     /// The number of commands after the line that are not committed anywhere.
     pub waiting: usize,
     /// The number of commands after the line that another side has committed, because their clients retried there.

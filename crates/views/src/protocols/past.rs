@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 
 /// A snapshot of a node's variables after `event`. A variable is identified by its index in `ProtocolView::recorded`.
 pub struct NodeState {
-    pub event: u32,
+    pub(crate) event: u32,
     pub node: NodeId,
     data: Vec<Datum>,
     /// The number of its writes that have not reached the disk.

@@ -23,7 +23,7 @@ pub struct ProtocolView {
     pub message: fn(&Sent<'_>) -> Option<Speech>,
     /// Returns the key fields that follow the epoch in a message's label. `None` selects the generic label, which shows
     /// the commands and whether a request was granted.
-    pub label: fn(&Labelled<'_>) -> Option<Vec<String>>,
+    pub(crate) label: fn(&Labelled<'_>) -> Option<Vec<String>>,
     /// Returns what a message votes for, in a word or two, if that is neither its receiver nor the command that it
     /// carries.
     pub vote: Option<fn(&Labelled<'_>) -> Option<String>>,
@@ -42,26 +42,26 @@ pub struct ProtocolView {
     /// Whether messages identify an entry by its epoch and a counter within that epoch, as in Zab.
     pub has_zxids: bool,
     /// The variables whose history `picture` needs; see [`Past`].
-    pub recorded: &'static [&'static str],
+    pub(crate) recorded: &'static [&'static str],
     /// Builds the visualisation beside the nodes. The last argument is the available width, in log cells.
-    pub picture: fn(&Perspective<'_>, &Cluster, &Past, u64) -> Picture,
+    pub(crate) picture: fn(&Perspective<'_>, &Cluster, &Past, u64) -> Picture,
     /// (Name, explanation) for the variables that `variable` does not describe.
     pub meanings: &'static [(&'static str, &'static str)],
     /// (Name, identifier) for variables whose names have several words. The page shows the one-word identifier.
     pub identifiers: &'static [(&'static str, &'static str)],
     /// Returns the work in progress that is shown beside the logs, for all nodes or only for the given one.
-    pub work: fn(&World, Option<NodeId>) -> Option<OpenWork>,
+    pub(crate) work: fn(&World, Option<NodeId>) -> Option<OpenWork>,
     /// The message kinds that every node sends to all others in a round. The page animates them for one receiver at a
     /// time, so `work` must give each node a tally of them.
     pub all_to_all: &'static [&'static str],
     /// The one among those in which a command first leaves its node. It is drawn to all receivers unless it is empty.
     pub batch_message: Option<&'static str>,
     /// The replies that grant or reject a vote. Their names do not say which, so labels add the answer.
-    pub votes: &'static [&'static str],
+    pub(crate) votes: &'static [&'static str],
     /// The templates for narrating a run step by step.
     pub narration: Narration,
     /// Returns the statements that explain how a leaderless protocol orders commands in this run.
-    pub claims: fn(&World) -> Vec<OrderClaim>,
+    pub(crate) claims: fn(&World) -> Vec<OrderClaim>,
     /// The explanation to show if the logs diverge although no node has crashed.
     pub fork: Option<OrderClaim>,
     /// Which node leads next, in a sentence for the comparison of protocols.

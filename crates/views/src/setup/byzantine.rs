@@ -25,7 +25,7 @@ pub const STOP: &str = "Make it honest";
 #[error("There is no {role} at the moment.")]
 pub struct NoLeaderError {
     /// The protocol's term for its leader, such as "primary".
-    pub role: &'static str,
+    pub(crate) role: &'static str,
 }
 
 /// Returns the label of the button that makes the leader Byzantine.

@@ -82,7 +82,7 @@ pub struct Cluster {
     /// The quorum size, if the protocol has a fixed one.
     pub need: Option<usize>,
     /// The members according to the last committed configuration change.
-    pub members: NodeSet,
+    pub(crate) members: NodeSet,
     /// The node without which the protocol stops: a fixed sequencer.
     pub needed_node: Option<NodeId>,
     /// Whether the user delivers the messages manually.

@@ -48,7 +48,7 @@ pub struct ClusterLogs<'a> {
     identity: Identity,
     pub logs: Vec<NodeLog<'a>>,
     /// The last committed index.
-    pub committed: u64,
+    pub(crate) committed: u64,
     /// The last index at which an entry is chosen. From a single node's perspective, it equals `committed`.
     last_chosen: u64,
 }

@@ -18,7 +18,7 @@ const MAX_DELIVERED_FROM_DISK: u64 = 100;
 pub struct NodeLog<'a> {
     pub id: NodeId,
     /// The simulation state from which the log is read. From another node's perspective, this can be a past state.
-    pub world: &'a World,
+    pub(crate) world: &'a World,
     /// The index of the last entry.
     pub last: u64,
     /// The last index that the node knows to be committed.

@@ -44,7 +44,7 @@ pub struct Disagreement {
     /// Each node with the name of its command, in order of delivery.
     pub sides: [(NodeId, String); 2],
     /// The time between the two deliveries, in µs.
-    pub later: u64,
+    pub(crate) later: u64,
     /// Whether a client was told that the first command is committed.
     pub was_answered: bool,
 }

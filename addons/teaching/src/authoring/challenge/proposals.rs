@@ -30,7 +30,7 @@ const MAX_EXTRA_EPOCHS: u64 = 3;
 pub struct Proposal {
     pub goal: Goal,
     /// For a goal with a count or duration: the maximum reached with the solution, and by doing nothing.
-    pub reached: Option<(u64, u64)>,
+    pub(crate) reached: Option<(u64, u64)>,
 }
 
 /// Returns the goals that the draft's solution reaches, the most interesting first.

@@ -32,7 +32,7 @@ pub struct Field {
     pub max_chars: usize,
     pub max_words: Option<usize>,
     /// Whether the field may be empty, in which case the file omits it.
-    pub optional: bool,
+    pub(crate) optional: bool,
     /// Whether this is a secondary field, whose default text rarely needs editing.
     pub detail: bool,
     /// The index of the multiple-choice answer that the field belongs to.

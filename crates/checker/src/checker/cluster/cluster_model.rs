@@ -34,7 +34,7 @@ pub struct ClusterStep {
     /// The event that the node handles.
     pub event: NodeEvent,
     /// The index among the event's possible transitions, which differ in random choices and crash points.
-    pub transition: u16,
+    pub(crate) transition: u16,
 }
 
 thread_local! {

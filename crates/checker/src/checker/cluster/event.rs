@@ -7,7 +7,7 @@ use consensus_protocols::protocol::*;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Envelope {
     /// The sender.
-    pub from: NodeId,
+    pub(crate) from: NodeId,
     /// The receiver.
     pub to: NodeId,
     /// The id of the message's content.

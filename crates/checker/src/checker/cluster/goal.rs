@@ -9,7 +9,7 @@ use thiserror::Error;
 pub struct Goal {
     text: String,
     /// The conditions, which different nodes may meet.
-    pub conditions: Vec<Condition>,
+    pub(crate) conditions: Vec<Condition>,
 }
 
 /// Requires that a quantity, such as the epoch, has a given value at a given node or at any node.
@@ -38,7 +38,7 @@ const QUANTITIES: &[(&str, Quantity)] = &[
 #[error("expected {} of any node or of one, as leads@0=1,epoch@0=2, found {text:?}", quantity_names().join(", "))]
 pub struct GoalError {
     /// The text that could not be parsed.
-    pub text: String,
+    pub(crate) text: String,
 }
 
 fn quantity_names() -> Vec<&'static str> {

@@ -17,13 +17,13 @@ pub struct State {
     /// The fingerprint that identifies the state: the smallest of [`State::prints`].
     pub print: u64,
     /// For each node, the id of its state, disk and timers.
-    pub members: SmallVec<[u32; 5]>,
+    pub(crate) members: SmallVec<[u32; 5]>,
     /// The id of the history variables, which the safety properties read.
     pub history: u32,
     /// The crashes and client requests so far, which count against the bounds.
-    pub used: UsedBudget,
+    pub(crate) used: UsedBudget,
     /// The messages in flight, sorted by fingerprint. With FIFO channels, they are sorted by link, oldest first.
-    pub in_flight: InFlight,
+    pub(crate) in_flight: InFlight,
 }
 
 /// The ids of the messages in flight. Most lists fit inline, which avoids allocator contention between threads.

@@ -11,11 +11,11 @@ use consensus_simulation::scenario::Verb;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceStep {
     /// The node that takes the step.
-    pub node: NodeId,
+    pub(crate) node: NodeId,
     /// The event that the node handles.
-    pub what: TraceAction,
+    pub(crate) what: TraceAction,
     /// The handler's random choices, as `(result, number of alternatives)`.
-    pub answers: Vec<(u32, u32)>,
+    pub(crate) answers: Vec<(u32, u32)>,
     /// If a crash interrupted the step, the number of disk writes completed before it.
     pub cut: Option<u32>,
 }

@@ -36,21 +36,21 @@ pub struct TransitionCache {
     /// The properties to check.
     pub checked: CheckedProperties,
     /// The bounds of the search.
-    pub bounds: ClusterBounds,
+    pub(crate) bounds: ClusterBounds,
     /// The reductions of the search.
-    pub reductions: EnabledReductions,
+    pub(crate) reductions: EnabledReductions,
     /// How channels behave.
-    pub channels: Channels,
+    pub(crate) channels: Channels,
     /// Whether all nodes take the rounds of the synchronous model together.
-    pub lockstep: bool,
+    pub(crate) lockstep: bool,
     /// Whether nodes send *shortcuts*: messages, such as rejections, that only repeat what the receiver can learn from
     /// other messages in flight. They are needed if those others were lost before the search, or if their sender may
     /// lose its disk.
-    pub sends_shortcuts: bool,
+    pub(crate) sends_shortcuts: bool,
     /// Whether the search begins with a message of a node to itself whose delivery has several results.
-    pub begins_with_own_message: bool,
+    pub(crate) begins_with_own_message: bool,
     /// The highest epoch that a node may reach.
-    pub last_epoch: u64,
+    pub(crate) last_epoch: u64,
     /// Whether a step was skipped because it would exceed `last_epoch`.
     pub bounded: bool,
     /// Whether a node has handled a message to itself at once. With a slow disk, another message could have come first.

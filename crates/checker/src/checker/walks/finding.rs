@@ -28,7 +28,7 @@ pub struct Finding {
     /// The scenario without its script, with the number of nodes of the counterexample.
     pub scenario: Scenario,
     /// The values that clients proposed, indexed by command number.
-    pub proposals: Vec<String>,
+    pub(crate) proposals: Vec<String>,
     /// The one-based number of the failing walk.
     pub walk: u64,
     /// The number of steps in the walk before it was shortened.

@@ -43,9 +43,9 @@ pub enum Event {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Node {
     /// The ID of the in-memory state; `None` before the node first starts.
-    pub state: Option<u32>,
+    pub(crate) state: Option<u32>,
     /// The ID of the disk contents.
-    pub disk: u32,
+    pub(crate) disk: u32,
 }
 
 impl Node {
@@ -61,7 +61,7 @@ pub struct Observed<'a> {
     /// The event that triggered the step.
     pub event: Event,
     /// Whether the node crashed and restarted, either by [`Event::Restart`] or before the step's disk writes finished.
-    pub crashed: bool,
+    pub(crate) crashed: bool,
     /// The node before the step.
     pub before: Node,
     /// The node after the step.
@@ -69,7 +69,7 @@ pub struct Observed<'a> {
     /// The messages that the node sent to other nodes.
     pub sent: &'a [Envelope],
     /// The node's deliveries, elections, proposals and acceptances, and any other events that a checked property needs.
-    pub events: &'a [HistoryEvent],
+    pub(crate) events: &'a [HistoryEvent],
     pub(super) protocol: &'static AnyProtocol,
     pub(super) handlers: &'a mut dyn ErasedProtocol,
     pub(super) members: &'a [Member],

@@ -30,17 +30,17 @@ pub struct Progress {
 #[derive(Clone, Debug)]
 pub struct Outcome {
     /// The scenario that supplied the protocol, its variant and its settings.
-    pub scenario: Scenario,
+    pub(crate) scenario: Scenario,
     /// The seed that reproduces the series.
     pub seed: u64,
     /// The maximum number of steps per walk.
-    pub max_steps: u32,
+    pub(crate) max_steps: u32,
     /// The cluster sizes, in ascending order.
-    pub sizes: Vec<u8>,
+    pub(crate) sizes: Vec<u8>,
     /// Whether nodes were allowed to crash and restart.
-    pub restarts: bool,
+    pub(crate) restarts: bool,
     /// The names of the properties and local rules (checks on single steps) that were checked.
-    pub judged: Vec<&'static str>,
+    pub(crate) judged: Vec<&'static str>,
     /// The counters at the time of this result.
     pub progress: Progress,
     /// The violation, if a walk has found one.

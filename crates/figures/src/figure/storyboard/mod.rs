@@ -48,7 +48,7 @@ pub struct Panel {
     /// What has happened since the panel that this one `follows`, in order, and then what is still pending.
     pub changes: Vec<Change>,
     /// The index of the preceding panel. For an alternative ending, that is the panel at which the runs diverge.
-    pub follows: Option<usize>,
+    pub(crate) follows: Option<usize>,
 }
 
 /// The panels of a run.

@@ -41,13 +41,13 @@ const STALL_US: u64 = 1_000_000;
 pub struct Entry {
     /// Empty for a no-op.
     pub name: Rc<str>,
-    pub colour: Option<u8>,
+    pub(crate) colour: Option<u8>,
     /// The epoch in which it was written or accepted; 0 if it has none.
     pub epoch: u64,
     /// A delivered message and a decided value count as committed.
     pub status: EntryStatus,
     /// Whether another node has committed another command at this index.
-    pub differs: bool,
+    pub(crate) differs: bool,
 }
 
 impl Entry {
@@ -67,14 +67,14 @@ pub type Row = BTreeMap<u64, Entry>;
 #[derive(Clone)]
 pub struct Snapshot {
     pub world: World,
-    pub cluster: Cluster,
+    pub(crate) cluster: Cluster,
     /// The protocol-specific view: logs (`Lists`), Paxos (`Attempts`), FloodSet (`Knowledge`), Ben-Or (`Votes`) or a
     /// broadcast (`Orders`).
-    pub picture: Picture,
+    pub(crate) picture: Picture,
     /// Indexed by node.
     pub rows: Vec<Row>,
     /// The reason for the stall, if the run is stalled.
-    pub stall: Option<Diagnosis>,
+    pub(crate) stall: Option<Diagnosis>,
 }
 
 impl Snapshot {

@@ -5,10 +5,10 @@ use consensus_views::geometry::{Point, Rect};
 /// The areas that nothing may cover, and the lines that labels avoid where they can.
 #[derive(Default)]
 pub struct Space {
-    pub taken: Vec<Rect>,
-    pub arrows: Vec<(Point, Point)>,
+    pub(crate) taken: Vec<Rect>,
+    pub(crate) arrows: Vec<(Point, Point)>,
     /// The vertical lines of faults and headings.
-    pub guides: Vec<(Point, Point)>,
+    pub(crate) guides: Vec<(Point, Point)>,
 }
 
 impl Space {

@@ -9,17 +9,17 @@ use crate::protocol::{
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The number of nodes in the cluster.
-    pub n: u8,
+    pub(crate) n: u8,
     /// The number of crashes that the protocol tolerates.
     pub f: usize,
     /// The quorum size, n − f: the number of nodes that each phase waits for.
     pub need: usize,
     /// The range of the retransmission timeout, in microseconds.
-    pub retry: (u64, u64),
+    pub(crate) retry: (u64, u64),
     /// Whether all nodes share one coin.
-    pub global_coin: bool,
+    pub(crate) global_coin: bool,
     /// The broken variant, or `None` for the correct protocol.
-    pub broken: Option<Broken>,
+    pub(crate) broken: Option<Broken>,
 }
 
 impl Config {

@@ -12,7 +12,7 @@ pub struct Disk {
     /// The proposal of the round, once n − f reports have arrived. `Some(None)` is (P, k, ?).
     pub proposal: Option<Option<Value>>,
     /// The decided value, if any.
-    pub decided: Option<Value>,
+    pub(crate) decided: Option<Value>,
 }
 
 impl Default for Disk {

@@ -12,7 +12,7 @@ pub struct Disk<S: Clone> {
     pub envelopes: PersistentVec<Envelope<S>>,
     /// The link number up to which all other nodes had acknowledged every message at the last write. It only avoids
     /// retransmissions after a restart, so it needs no write of its own.
-    pub settled: u64,
+    pub(crate) settled: u64,
 }
 
 // A derived implementation would require `S: Default`.
@@ -28,7 +28,7 @@ pub struct Append<S> {
     /// The message that was broadcast or received.
     pub envelope: Envelope<S>,
     /// The new value of [`Disk::settled`].
-    pub settled: u64,
+    pub(crate) settled: u64,
 }
 
 impl<S: Stamp> Stable for Disk<S> {

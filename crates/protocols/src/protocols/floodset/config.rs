@@ -10,13 +10,13 @@ use crate::protocols::flooding::{self, ROUND_MS};
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The number of nodes in the cluster.
-    pub n: u8,
+    pub(crate) n: u8,
     /// The number of rounds after which a node decides.
     pub rounds: u32,
     /// How long a round lasts, in microseconds.
     pub round_us: u64,
     /// The broken variant, or `None` for the correct protocol.
-    pub broken: Option<Broken>,
+    pub(crate) broken: Option<Broken>,
 }
 
 impl Config {

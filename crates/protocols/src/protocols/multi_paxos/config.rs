@@ -12,21 +12,21 @@ use crate::protocols::log_promises;
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The number of nodes in the cluster.
-    pub n: u8,
+    pub(crate) n: u8,
     /// The number of nodes in a majority.
-    pub quorum: usize,
+    pub(crate) quorum: usize,
     /// The election timeout. It doubles with each preemption since the node last heard from a leader.
-    pub election: Backoff,
+    pub(crate) election: Backoff,
     /// The heartbeat interval, in microseconds.
-    pub heartbeat: u64,
+    pub(crate) heartbeat: u64,
     /// The maximum number of slots in progress, counted from the first unchosen one: α in §3, WINDOW in PMMC.
-    pub window: usize,
+    pub(crate) window: usize,
     /// The maximum number of slots in one Decision.
-    pub max_batch: u64,
+    pub(crate) max_batch: u64,
     /// The number of slots after which a node takes a snapshot; 0 for never.
     pub snapshot_every: u64,
     /// The broken variant to run, or `None` for the correct protocol.
-    pub broken: Option<Broken>,
+    pub(crate) broken: Option<Broken>,
 }
 
 impl Config {

@@ -23,10 +23,10 @@ pub struct Disk {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Write {
     /// The promised ballot, which every write includes.
-    pub promised: Ballot,
+    pub(crate) promised: Ballot,
     /// The last slot of the chosen prefix. Every write includes it, but a change of it alone causes no write.
-    pub chosen: Slot,
-    pub change: Change,
+    pub(crate) chosen: Slot,
+    pub(crate) change: Change,
 }
 
 /// A change of the log.

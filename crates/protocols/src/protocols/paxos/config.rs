@@ -14,17 +14,17 @@ use crate::protocols::backoff::Backoff;
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The number of nodes in the cluster.
-    pub n: u8,
+    pub(crate) n: u8,
     /// The number of nodes in a majority.
-    pub quorum: usize,
+    pub(crate) quorum: usize,
     /// The timeout after which a node retransmits a message or tries a higher ballot.
     retry: Backoff,
     /// The proposer of each ballot.
     pub(super) owners: Owners,
     /// Whether acceptors send Accepted only to the proposer, which then informs the other nodes.
-    pub distinguished_learner: bool,
+    pub(crate) distinguished_learner: bool,
     /// The broken variant to run, or `None` for the correct protocol.
-    pub broken: Option<Broken>,
+    pub(crate) broken: Option<Broken>,
 }
 
 impl Config {

@@ -19,7 +19,7 @@ pub enum Phase {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Report {
     /// The executed commands, each with its view.
-    pub executed: Vec<(u64, Command)>,
+    pub(crate) executed: Vec<(u64, Command)>,
     /// For each unexecuted sequence number, the last view in which the replica was prepared, and the command.
     pub prepared: BTreeMap<u64, (u64, Command)>,
 }

@@ -14,30 +14,30 @@ use crate::protocols::log_promises;
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The cluster size.
-    pub nodes: u8,
+    pub(crate) nodes: u8,
     /// The rule that a broken variant omits, or `None` for correct Raft.
-    pub broken: Option<Broken>,
+    pub(crate) broken: Option<Broken>,
     /// The range of the election timeout, in microseconds of local time.
-    pub election: (u64, u64),
+    pub(crate) election: (u64, u64),
     /// The heartbeat interval, in microseconds of local time.
-    pub heartbeat: u64,
+    pub(crate) heartbeat: u64,
     /// Whether a node checks that it could win before it starts an election (thesis §9.6).
-    pub pre_vote: bool,
+    pub(crate) pre_vote: bool,
     /// Whether a leader steps down when it loses contact with a majority, and nodes with a live leader reject vote
     /// requests (thesis §6.2, §4.2.3).
-    pub check_quorum: bool,
+    pub(crate) check_quorum: bool,
     /// Whether a new leader appends a no-op (§8).
-    pub no_op: bool,
+    pub(crate) no_op: bool,
     /// The maximum number of entries per AppendEntries.
-    pub max_batch: u32,
+    pub(crate) max_batch: u32,
     /// The maximum number of unacknowledged, non-empty AppendEntries per follower.
-    pub max_in_flight: u32,
+    pub(crate) max_in_flight: u32,
     /// The number of entries after which a node takes a snapshot; 0 for never.
-    pub snapshot_every: u32,
+    pub(crate) snapshot_every: u32,
     /// The members before any change.
-    pub initial: NodeSet,
+    pub(crate) initial: NodeSet,
     /// The lease duration in microseconds of the leader's local time, or `None` if all reads go through the log.
-    pub lease: Option<u64>,
+    pub(crate) lease: Option<u64>,
 }
 
 /// The settings as a scenario names them.

@@ -10,42 +10,42 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leadership {
     /// The first index of the leader's own term: from here on entries commit by counting replicas.
-    pub term_start: Index,
+    pub(crate) term_start: Index,
     /// The nodes that have answered in this term since the last check of the quorum.
-    pub heard: NodeSet,
+    pub(crate) heard: NodeSet,
     /// The progress of each node. The leader's own entry is not used.
-    pub peers: Vec<Progress>,
+    pub(crate) peers: Vec<Progress>,
     /// A requested membership change that is not allowed yet.
-    pub change: Option<Command>,
+    pub(crate) change: Option<Command>,
     /// The node that is being added, and the index up to which it must catch up before it becomes a member.
-    pub newcomer: Option<(NodeId, Index)>,
+    pub(crate) newcomer: Option<(NodeId, Index)>,
     /// The number of the last round of heartbeats, under leases.
-    pub round: u32,
+    pub(crate) round: u32,
     /// Rounds that no majority has acknowledged: their numbers, and when they began in microseconds of local time.
-    pub rounds: VecDeque<(u32, u64)>,
+    pub(crate) rounds: VecDeque<(u32, u64)>,
     /// When the lease expires, in microseconds of local time. Until then, the leader answers reads locally.
-    pub lease_until: u64,
+    pub(crate) lease_until: u64,
 }
 
 /// The progress of one follower.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Progress {
     /// The highest index up to which the follower's log is known to match the leader's.
-    pub match_index: Index,
+    pub(crate) match_index: Index,
     /// The index of the next entry to send. While the logs match, it advances on sending, without waiting for
     /// responses. It is above `match_index`, and at most one beyond the end of the leader's log.
-    pub next_index: Index,
+    pub(crate) next_index: Index,
     /// Whether the leader still looks for the point up to which the logs match. It then sends one AppendEntries at a
     /// time.
-    pub probing: bool,
+    pub(crate) probing: bool,
     /// The last index of each unanswered message with entries, in ascending order; while probing, that of the probe.
-    pub in_flight: VecDeque<Index>,
+    pub(crate) in_flight: VecDeque<Index>,
     /// The number of heartbeats since the follower last acknowledged new entries, if some are pending.
-    pub overdue: u8,
+    pub(crate) overdue: u8,
     /// The number of consecutive heartbeats without a successful response.
-    pub silent: u8,
+    pub(crate) silent: u8,
     /// The latest round of heartbeats that the follower acknowledged, under leases.
-    pub round: u32,
+    pub(crate) round: u32,
 }
 
 /// The number of heartbeats without progress after which the leader regards entries as lost.

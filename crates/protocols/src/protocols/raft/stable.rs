@@ -20,9 +20,9 @@ pub struct RaftStable {
 #[derive(Clone, Debug)]
 pub struct Write {
     /// `currentTerm` and `votedFor`, when one of them changed.
-    pub vote: Option<(Term, Option<NodeId>)>,
+    pub(crate) vote: Option<(Term, Option<NodeId>)>,
     /// The change of the log.
-    pub change: Change,
+    pub(crate) change: Change,
 }
 
 /// A change of the log.

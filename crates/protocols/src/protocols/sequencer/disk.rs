@@ -14,10 +14,10 @@ pub struct Disk {
     /// The known prefix of the sequence, without gaps. The sequencer has the whole sequence.
     pub orders: PersistentVec<Envelope<()>>,
     /// Messages that arrived out of order, by sequence number.
-    pub early: PersistentMap<u64, Envelope<()>>,
+    pub(crate) early: PersistentMap<u64, Envelope<()>>,
     /// The link number up to which all receivers had acknowledged every message (requests or, at the sequencer, orders)
     /// at the last write. It only avoids retransmissions after a restart.
-    pub settled: u64,
+    pub(crate) settled: u64,
 }
 
 /// An atomic write to the disk.

@@ -13,15 +13,15 @@ pub(super) const MAX_TIMEOUT_FACTOR: u32 = 4;
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The number of nodes in the cluster.
-    pub nodes: u8,
+    pub(crate) nodes: u8,
     /// The broken variant to run, or `None` for the correct protocol.
-    pub broken: Option<Broken>,
+    pub(crate) broken: Option<Broken>,
     /// The range of the time that a backup waits to hear from the primary, in microseconds of the local clock.
-    pub view_change: (u64, u64),
+    pub(crate) view_change: (u64, u64),
     /// The interval between two COMMIT messages of an idle primary, in microseconds of the local clock.
-    pub commit: u64,
+    pub(crate) commit: u64,
     /// The interval at which unanswered messages are retransmitted, in microseconds of the local clock.
-    pub resend: u64,
+    pub(crate) resend: u64,
 }
 
 const SETTINGS: &[Setting] = &[

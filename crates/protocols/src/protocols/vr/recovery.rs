@@ -8,9 +8,9 @@ use crate::protocol::{Context, NodeId};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Answer {
     /// The sender's view-number.
-    pub v: ViewNumber,
+    pub(crate) v: ViewNumber,
     /// The log and the commit-number, if the sender is the primary of its view.
-    pub state: Option<(Entries, OpNumber)>,
+    pub(crate) state: Option<(Entries, OpNumber)>,
 }
 
 impl Vr {

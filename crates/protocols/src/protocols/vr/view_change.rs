@@ -10,11 +10,11 @@ use crate::protocol::{Context, NodeId, NodeSet};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Change {
     /// The replicas that have sent STARTVIEWCHANGE for the new view, including this one.
-    pub started: NodeSet,
+    pub(crate) started: NodeSet,
     /// Whether DOVIEWCHANGE was sent.
-    pub sent: bool,
+    pub(crate) sent: bool,
     /// At the primary of the new view: the last DOVIEWCHANGE of each sender.
-    pub reports: Vec<(NodeId, Report)>,
+    pub(crate) reports: Vec<(NodeId, Report)>,
 }
 
 impl Vr {

@@ -9,11 +9,11 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Link {
     /// The follower's session id, which is new for each of its attempts to join a leader.
-    pub follower: u64,
+    pub(crate) follower: u64,
     /// The leader's session id, which is new for each of its attempts to lead; 0 while the follower does not know it.
-    pub leader: u64,
+    pub(crate) leader: u64,
     /// The sequence number. Each direction counts from 0.
-    pub number: u32,
+    pub(crate) number: u32,
 }
 
 /// One end of a channel.

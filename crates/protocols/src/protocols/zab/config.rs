@@ -10,22 +10,22 @@ use crate::protocols::log_promises;
 #[derive(Clone, Debug)]
 pub struct Config {
     /// The number of nodes in the cluster.
-    pub nodes: u8,
+    pub(crate) nodes: u8,
     /// The broken variant to run, or `None` for the correct protocol.
-    pub broken: Option<Broken>,
+    pub(crate) broken: Option<Broken>,
     /// The range of the interval at which a LOOKING node repeats its vote, in microseconds of the local clock.
-    pub election: (u64, u64),
+    pub(crate) election: (u64, u64),
     /// How long a node waits for a better vote after a quorum agrees, in microseconds of the local clock.
-    pub finalize: u64,
+    pub(crate) finalize: u64,
     /// The interval between two PINGs, in microseconds of the local clock.
-    pub tick: u64,
+    pub(crate) tick: u64,
     /// The range of the time that a follower waits to hear from its leader, in microseconds of the local clock. A
     /// leader must hear from a quorum within the upper end.
-    pub sync_timeout: (u64, u64),
+    pub(crate) sync_timeout: (u64, u64),
     /// How long a leader may take to complete Discovery and Synchronization, in microseconds of the local clock.
-    pub init_timeout: u64,
+    pub(crate) init_timeout: u64,
     /// The maximum number of transactions to send as a difference. A follower that lacks more gets the whole history.
-    pub max_diff: u32,
+    pub(crate) max_diff: u32,
 }
 
 const SETTINGS: &[Setting] = &[

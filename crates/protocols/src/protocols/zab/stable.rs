@@ -23,13 +23,13 @@ pub struct ZabStable {
 #[derive(Clone, Debug, Default)]
 pub struct Write {
     /// Whether to increment the count of starts.
-    pub start: bool,
+    pub(crate) start: bool,
     /// The new accepted epoch, and the leader to which it was promised.
-    pub promise: Option<(Epoch, NodeId)>,
+    pub(crate) promise: Option<(Epoch, NodeId)>,
     /// The new current epoch.
-    pub current_epoch: Option<Epoch>,
+    pub(crate) current_epoch: Option<Epoch>,
     /// An index, and the transactions that replace the history after it.
-    pub txns: Option<(Index, Txns)>,
+    pub(crate) txns: Option<(Index, Txns)>,
 }
 
 impl Stable for ZabStable {

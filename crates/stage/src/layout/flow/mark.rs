@@ -64,7 +64,7 @@ pub struct Mark {
     /// The message's ID, even if it has arrived or is lost. `None` for a client request.
     pub message: Option<u32>,
     /// Always 1, because each message has a mark of its own.
-    pub count: usize,
+    pub(crate) count: usize,
     /// Set if the message is late, so that it is a dot while it has no icon. Holds the icon, which gives the colour.
     pub dot: Option<Glyph>,
     /// Its location on its path. The icon may lie off-centre, to avoid an obstacle or the edge of the gutter.

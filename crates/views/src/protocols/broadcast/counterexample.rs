@@ -48,7 +48,7 @@ pub struct Counterexample {
     /// The sender of the second message or, if the messages are concurrent, any node.
     pub reference: NodeId,
     /// The node that has delivered the second message first.
-    pub node: NodeId,
+    pub(crate) node: NodeId,
     /// The indexes of both messages at both nodes.
     pub deliveries: [(NodeId, u64); 4],
 }

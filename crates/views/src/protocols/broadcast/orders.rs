@@ -55,9 +55,9 @@ pub struct Orders {
     pub inversion: Option<Inversion>,
     /// (Pairs whose order differs between nodes, all pairs), among the visible messages that every node that is up has
     /// delivered.
-    pub pairs: (usize, usize),
+    pub(crate) pairs: (usize, usize),
     /// The node that numbers all messages, if there is one.
-    pub sequencer: Option<NodeId>,
+    pub(crate) sequencer: Option<NodeId>,
 }
 
 /// The number of columns by which the rows scroll when they are full.

@@ -57,7 +57,7 @@ pub struct Knowledge {
     /// The decided value of each node.
     pub decisions: Vec<Option<Label>>,
     /// For each crashed node the round in which it crashed.
-    pub crashed: Vec<(NodeId, u64)>,
+    pub(crate) crashed: Vec<(NodeId, u64)>,
     /// The nodes whose client's value came after round 1 had begun, and is not in their sets.
     pub too_late: NodeSet,
     /// The nodes that ended the rounds with an empty set and began again, while other nodes had a value.

@@ -32,7 +32,7 @@ pub struct Acceptor {
     /// The previously accepted value and its ballot, as reported in the promise.
     pub had: Option<(Label, u64)>,
     /// Whether the proposer picked its value without this promise.
-    pub unheard: bool,
+    pub(crate) unheard: bool,
     pub accepted: Option<Label>,
     /// Whether it cannot accept any more, because it has promised a higher ballot. It is `false` if the Accept is lost,
     /// since then the promise is not why it has not accepted.
@@ -124,7 +124,7 @@ pub struct Attempts {
     /// For each node, the value that it was asked to propose.
     pub wants: Vec<Option<Label>>,
     /// The nodes that know the decision.
-    pub know: NodeSet,
+    pub(crate) know: NodeSet,
     /// The values that can still be decided: for each of them there is a majority that would choose it by itself.
     pub possible: Vec<Label>,
 }
