@@ -30,7 +30,7 @@ pub enum ReadErrorKind {
     /// The unpacked files exceed [`MAX_BYTES`](crate::MAX_BYTES).
     #[error("the log has more than {limit} bytes; audit one run at a time")]
     TooManyBytes { limit: u64 },
-    /// The log exceeds [`MAX_EVENTS`](crate::MAX_EVENTS).
+    /// The log has more than `limit` events.
     #[error("the log has more than {limit} events; audit one run at a time")]
     TooManyEvents { limit: usize },
     /// The log exceeds [`MAX_NODES`](crate::MAX_NODES).

@@ -23,7 +23,7 @@ pub enum CaptureError {
     /// Some node is not a member, or a log contains a membership change.
     #[error("A position has fixed members, and this run changes them.")]
     MembershipChange,
-    /// The entries have more than [`MAX_TERMS`] different terms.
+    /// The entries have more than `MAX_TERMS` different terms.
     #[error("A position has entries of up to {max} terms, and these logs have {terms}.")]
     TooManyTerms { terms: usize, max: usize },
     /// A node has compacted its log.

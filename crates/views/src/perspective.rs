@@ -87,7 +87,7 @@ impl<'a> Perspective<'a> {
     }
 
     /// Returns the time since a message from `node` last reached the viewer. `seen` is the result of
-    /// [`Perspective::last_seen`], which also counts news that came through other nodes.
+    /// `Perspective::last_seen`, which also counts news that came through other nodes.
     pub fn last_heard(&self, node: NodeId, seen: LastSeen) -> LastSeen {
         let (LastSeen::Ago(age_ms), Some(known)) = (seen, self.at(node)) else { return seen };
         let shown = (known.now() + age_ms * 1000).max(self.world.now());

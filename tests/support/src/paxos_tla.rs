@@ -222,7 +222,7 @@ pub struct Paxos {
 }
 
 impl Paxos {
-    /// Creates the specification with `ballots` ballots, at most [`MAX_BALLOTS`].
+    /// Creates the specification with `ballots` ballots, at most `MAX_BALLOTS`.
     pub fn new(ballots: u16, rule: Rule) -> Self {
         Paxos { ballots: ballots.clamp(1, MAX_BALLOTS), rule }
     }

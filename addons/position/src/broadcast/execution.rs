@@ -13,7 +13,7 @@ use consensus_simulation::english::{and, form};
 
 /// A message of a diagram.
 #[derive(Clone, Debug)]
-pub struct Message<'a> {
+pub(crate) struct Message<'a> {
     pub(crate) name: &'a str,
     /// Its first send, if the diagram has one.
     pub(crate) send: Option<Cell>,

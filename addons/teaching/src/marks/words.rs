@@ -2,7 +2,7 @@
 //!
 //! Students submit a *link* that encodes their work. A *personal* link also carries their ID. A *mark* is the result of
 //! checking a link, and a *grade* is the number of points in the *worksheet*, the CSV file that the learning platform
-//! Moodle exports and imports. A `names` string is a list of students, formatted by [`names`].
+//! Moodle exports and imports. A `names` string is a list of students, formatted by `names`.
 
 use super::roster::best_status_per_student;
 use crate::class::{Flag, Mark, Role, Score, Status, Table};

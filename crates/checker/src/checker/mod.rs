@@ -7,7 +7,7 @@
 //!   `threads` parallelises the breadth-first search.
 //! - `batch` groups steps, so that their states are looked up together in the `visited` set.
 //! - `lineage`, `queue` and `pages` store paths and unexpanded states compactly.
-//! - [`replay()`] rebuilds a path from its step indices, and `minimize` shortens a counterexample.
+//! - `replay` rebuilds a path from its step indices, and `minimize` shortens a counterexample.
 //!
 //! [`cluster`] models a cluster that runs a protocol. These modules build on it:
 //! - [`answer`] checks a scenario, `answer_report` formats the result, and `request` parses the options from JSON.

@@ -205,7 +205,7 @@ impl<M: Model> Search<M> {
         &self.results.counts
     }
 
-    /// Returns the step indices that lead to where `property` was first found, as input for [`replay`]. The first index
+    /// Returns the step indices that lead to where `property` was first found, as input for `replay`. The first index
     /// selects an initial state.
     pub fn trail(&self, property: usize) -> Option<&[u32]> {
         self.results.trail(property)

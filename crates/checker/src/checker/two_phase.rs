@@ -18,7 +18,7 @@ pub struct TwoPhase {
     hasty: bool,
 }
 
-/// All variables in one word: four sets of resource managers, of [`MAX_MANAGERS`] bits each, then four flags.
+/// All variables in one word: four sets of resource managers, of `MAX_MANAGERS` bits each, then four flags.
 ///
 /// A resource manager is working (in neither of the first two sets), prepared (in the first), committed (in the second)
 /// or aborted (in both). The third set is `tmPrepared`, the fourth holds the *Prepared* messages. `tmState` is the
@@ -58,7 +58,7 @@ pub const ALL_COMMIT: usize = 1;
 pub const ALL_ABORT: usize = 2;
 
 impl TwoPhase {
-    /// Creates the specification with `managers` resource managers, at most [`MAX_MANAGERS`].
+    /// Creates the specification with `managers` resource managers, at most `MAX_MANAGERS`.
     pub fn new(managers: u32) -> Self {
         TwoPhase { managers: managers.clamp(1, MAX_MANAGERS), hasty: false }
     }

@@ -9,7 +9,7 @@
 //! ```
 //!
 //! Font sizes are fixed in pixels and the slide is scaled to the screen, so fewer pixels mean larger text. A slide
-//! grows until everything fits, but stops before its text becomes [illegible](MAX_HEIGHT_TO_FONT_RATIO). It then
+//! grows until everything fits, but stops before its text becomes illegible. It then
 //! shortens the numbered sentences and omits the last notes. If that is not enough, it grows further. Each of these
 //! compromises is reported in the *advice*, a list of warnings for the author.
 //!

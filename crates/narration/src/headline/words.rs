@@ -14,7 +14,7 @@ pub(crate) const SEE_HOW: &str = "See what led to this";
 pub(super) const SHOW_EQUIVOCATION: &str = "Step through the equivocation";
 /// The button that plays the same steps with the correct protocol.
 pub(crate) const RESTORE: &str = "Play the same steps with the rule restored";
-/// The title of the run that [`RESTORE`] starts.
+/// The title of the run that `RESTORE` starts.
 pub const RESTORED: &str = "The same steps with the rule";
 /// The button that opens the lesson on partitions, once the visitor has tried a crash and a partition.
 pub(crate) const LESSON: &str = "Find out why, in a lesson";
@@ -52,11 +52,11 @@ pub(super) const OPEN_PBFT: &str = "See PBFT tolerate a Byzantine node";
 pub(crate) const NUMBER_THEM: &str = "Let one node number all messages";
 /// The introduction to a run of a deliberately broken protocol variant.
 pub(crate) const SOON_BROKEN: &str = "A guarantee is about to be violated. See which one.";
-/// The introduction to the run that [`RESTORE`] starts, if that run violates an assumption of the protocol.
+/// The introduction to the run that `RESTORE` starts, if that run violates an assumption of the protocol.
 pub const RESTORED_OUTSIDE: &str =
     "This run is outside the protocol’s model, so a guarantee can break even with the rule.";
 
-/// Returns the introduction to the run that [`RESTORE`] starts.
+/// Returns the introduction to the run that `RESTORE` starts.
 pub fn restored(problem: Problem) -> &'static str {
     match problem {
         Problem::Replication => {

@@ -67,7 +67,7 @@ pub struct LinkConfig {
 }
 
 impl LinkConfig {
-    /// Reads [`RETRANSMIT`] and [`RETRANSMIT_MS`].
+    /// Reads `RETRANSMIT` and `RETRANSMIT_MS`.
     pub fn read(setup: &Setup<'_>) -> LinkConfig {
         let timeout = setup.timeout_us(RETRANSMIT_MS.name);
         let (_, longest_round_us) = timeout;

@@ -34,7 +34,7 @@ pub enum Part {
     Node(NodeId),
     /// A list of nodes, shown as "n0, n1 and n3".
     Nodes(NodeSet),
-    /// A client, formatted by [`Words::client`].
+    /// A client, formatted by `Words::client`.
     Client(ClientId),
     /// The command of a client.
     Command(Command),

@@ -1,6 +1,6 @@
 //! The input that defines a simulated run, and its file and link formats.
 //!
-//! - [`format`](mod@format): the types of a *scenario*: protocol, network, workload and a script of faults.
+//! - `format`: the types of a *scenario*: protocol, network, workload and a script of faults.
 //! - [`condition`]: predicates on a run, such as "n1 is the leader".
 //! - [`preset`]: named groups of protocol settings.
 //! - [`recording`]: a scenario plus the actions that the user took during the run.

@@ -30,7 +30,7 @@ const COIN_WIDTH: f64 = 1.6;
 #[derive(Clone, Debug, PartialEq)]
 pub struct WorkArea {
     pub node: NodeId,
-    /// Which copy of a Byzantine node the work belongs to; see [`Row::face`].
+    /// Which copy of a Byzantine node the work belongs to.
     pub twin: usize,
     /// The bounding box. A line marks its left edge.
     pub area: Rect,

@@ -2,7 +2,7 @@
 
 use consensus_protocols::protocol::{Command, Contents, FieldValue, Fields, NodeId};
 
-/// A message to be labelled: the argument of [`ProtocolView::label`](super::ProtocolView::label).
+/// A message to be labelled: the argument of `ProtocolView::label`.
 pub struct Labelled<'a> {
     /// The message type, such as "AppendEntries".
     pub kind: &'static str,

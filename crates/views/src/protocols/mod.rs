@@ -87,7 +87,7 @@ pub fn identity(protocol: &AnyProtocol) -> Identity {
     }
 }
 
-/// Returns whether a kind of message is one of a protocol's [votes](ProtocolView::votes), or `None` if the protocol has
+/// Returns whether a kind of message is one of a protocol's votes, or `None` if the protocol has
 /// no view.
 pub fn is_vote(protocol: &ProtocolInfo, kind: &MessageKind) -> Option<bool> {
     Some(registered_view(protocol)?.votes.contains(&kind.name))

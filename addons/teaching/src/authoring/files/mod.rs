@@ -77,7 +77,7 @@ pub struct SlideFile {
     pub caption: Option<String>,
     /// The slide's run, encoded as a link.
     pub link: Option<String>,
-    /// Each one is a [`StopFile`].
+    /// Each one is a `StopFile`.
     pub stops: Vec<Value>,
     pub text: Option<String>,
 }

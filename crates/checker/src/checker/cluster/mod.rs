@@ -7,7 +7,7 @@
 //! moment.
 //!
 //! The state space:
-//! - [`cluster_model`] lists the steps from a [`state`], and [`start`] builds the initial state.
+//! - `cluster_model` lists the steps from a [`state`], and [`start`] builds the initial state.
 //! - [`bounds`] limits faults and requests, and `used_budget` counts them.
 //! - `possible_events` lists the events that these bounds allow in a state.
 //! - `node_step` runs a handler for an `event`, with every random choice and crash point.
@@ -21,7 +21,7 @@
 //! - `history_view` exposes them to the rules of [`consensus_simulation::properties`].
 //!
 //! Counterexamples:
-//! - [`counterexample`] minimises the path to a violation, and [`trace_step`] describes its steps.
+//! - `counterexample` minimises the path to a violation, and `trace_step` describes its steps.
 //! - `manual_run`, `synchronous_run` and `continued_run` replay the steps in the simulator.
 //! - `scenario_export` exports a continued run as a standalone scenario.
 

@@ -22,7 +22,7 @@ pub struct TraceStep {
 
 /// What happened to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TraceAction {
+pub(crate) enum TraceAction {
     /// A message arrived. `digest` is its hash, and `gist` is its hash without the parts that only inform learners.
     Deliver { from: NodeId, kind: u8, digest: u64, gist: u64, fields: Vec<(&'static str, String)> },
     /// A timer fired.

@@ -4,7 +4,7 @@
 /// The counters, packed into one word because every state holds them. From the lowest bit: 8 bits for crashes, 16 flags
 /// for the requested commands, 4 bits for retries and 4 bits for lost disks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct UsedBudget(pub u32);
+pub(crate) struct UsedBudget(pub u32);
 
 const COMMANDS_SHIFT: u32 = 8;
 const RETRIES_SHIFT: u32 = 24;
@@ -14,7 +14,7 @@ const COMMANDS_MASK: u32 = (1 << RETRIES_SHIFT) - (1 << COMMANDS_SHIFT);
 
 impl UsedBudget {
     /// Returns the number of crashes.
-    pub fn crashes(self) -> u8 {
+    pub(crate) fn crashes(self) -> u8 {
         self.0 as u8
     }
 
@@ -34,7 +34,7 @@ impl UsedBudget {
     }
 
     /// Counts a crash.
-    pub fn crash(&mut self) {
+    pub(crate) fn crash(&mut self) {
         self.0 += 1;
     }
 

@@ -39,7 +39,7 @@ pub enum Event {
     },
 }
 
-/// A node's state and disk, as IDs interned by [`Observed::handlers`]. The IDs are valid only within one walk.
+/// A node's state and disk, as IDs interned by `Observed::handlers`. The IDs are valid only within one walk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Node {
     /// The ID of the in-memory state; `None` before the node first starts.

@@ -6,7 +6,7 @@
 //! ZooKeeper, and say so.
 //!
 //! # Model
-//! The network is partially synchronous, and nodes may crash and restart with their disks. A [`channel`] delivers its
+//! The network is partially synchronous, and nodes may crash and restart with their disks. A `channel` delivers its
 //! messages in order until it breaks. The protocol is always safe. It is live after the global stabilisation time (GST)
 //! while a majority is up and connected, and message delays stay well below the timeouts. A cluster of 2f + 1 nodes
 //! tolerates f crashes.
