@@ -4,8 +4,7 @@
 
 use consensus_checker::checker::two_phase::TwoPhase;
 use consensus_checker::checker::{Bounds, Order, Progress, Search, StopReason};
-use consensus_playground::js;
-use consensus_playground::{App, AppProps};
+use consensus_playground::{App, AppProps, js};
 use test_support::paxos_tla::{Paxos, Rule};
 use test_support::{golden, known_searches};
 use wasm_bindgen::{JsCast, JsError, JsValue};

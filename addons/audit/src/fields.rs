@@ -9,8 +9,7 @@ use super::json::{Json, MAX_SHOWN_CHARACTERS, Member, abbreviate, matches_name, 
 use super::names::{FIELD_COUNT, Field, Names};
 use super::pluralize;
 use super::synonyms::{self, Synonym};
-use crate::json::JsonExt;
-use crate::json::display;
+use crate::json::{JsonExt, display};
 
 /// Separates the type, the names and the values in the result of [`summary`].
 pub(super) const SEPARATOR: char = '\0';

@@ -13,8 +13,7 @@ use super::markers::command_changes_members;
 use super::names::{Names, has_raft_keyword, is_generic, without_package};
 use super::unread::{self, UnreadEvent};
 use super::{Detail, Kind};
-use crate::json::JsonExt;
-use crate::json::display;
+use crate::json::{JsonExt, display};
 use std::borrow::Cow;
 
 /// The keys that hold metadata, and not fields of the message.

@@ -3,8 +3,7 @@
 use crate::limits::{CHOICES, EFFECTS, IN_FLIGHT, WRITES};
 use consensus_checker::checker::request::RequestError;
 use consensus_protocols::erased::program::ProgramFailure;
-use consensus_simulation::input::FileError;
-use consensus_simulation::input::InputError;
+use consensus_simulation::input::{FileError, InputError};
 use consensus_simulation::scenario::{FieldError, JsonError, ScenarioError};
 use thiserror::Error;
 

@@ -4,8 +4,7 @@
 //! from a node to itself belongs to the step that caused it. The *cursor* is the point in the run that the user sees.
 
 use super::words;
-use crate::Activity;
-use crate::answers_to_reads;
+use crate::{Activity, answers_to_reads};
 use consensus_engine::session::Session;
 use consensus_engine::steps::is_step;
 use consensus_engine::unmet_goal::event_that_lost_goal;

@@ -5,8 +5,7 @@ use crate::evaluation::{Evaluation, actual};
 use crate::steps::count_steps;
 use consensus_simulation::scenario::condition::Time;
 use consensus_simulation::scenario::{Condition, Verb};
-use consensus_simulation::simulation::step_failure::StepError;
-use consensus_simulation::simulation::step_failure::StepFailure;
+use consensus_simulation::simulation::step_failure::{StepError, StepFailure};
 use consensus_simulation::simulation::{EndReason, World};
 
 /// Describes what an `expect` step required and what happened instead, if such a step has ended the run. The sentence

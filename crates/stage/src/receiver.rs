@@ -10,7 +10,8 @@ use super::scene::Scene;
 use consensus_narration::beats::{Beat, BeatMessage, Fate};
 use consensus_protocols::protocol::{Contents, NodeId, NodeSet};
 use consensus_simulation::simulation::World;
-use consensus_views::protocols::{self, narration::MessageRole};
+use consensus_views::protocols::narration::MessageRole;
+use consensus_views::protocols::{self};
 use consensus_views::state::flights::Flight;
 use consensus_views::state::run;
 

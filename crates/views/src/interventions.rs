@@ -3,11 +3,9 @@
 use crate::english::{lower, nodes};
 use crate::message_actions;
 use consensus_protocols::protocol::known_settings::PRE_VOTE;
-use consensus_protocols::protocol::{NodeId, NodeSet};
-use consensus_protocols::protocol::{SettingValue, growing_timeouts};
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue, growing_timeouts};
 use consensus_protocols::protocols::flooding;
-use consensus_simulation::diagnosis::Diagnosis;
-use consensus_simulation::diagnosis::stall;
+use consensus_simulation::diagnosis::{Diagnosis, stall};
 use consensus_simulation::scenario::{Action, Model, Pattern, Scenario, Verb};
 use consensus_simulation::simulation::World;
 

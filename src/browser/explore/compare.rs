@@ -18,10 +18,8 @@ use crate::route::Pane;
 use consensus_engine::comparison::ComparisonError;
 use consensus_narration::command;
 use consensus_presentation::compare::{
-    Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, words,
-};
-use consensus_presentation::compare::{
-    headline, missed_fault, missed_faults, omitted_faults, row_order, run_conditions,
+    Bar, Comparing, Comparison, Fault, FaultChoice, FaultChoiceError, Kind, Mark, headline, missed_fault,
+    missed_faults, omitted_faults, row_order, run_conditions, words,
 };
 use consensus_presentation::network_panel;
 use consensus_protocols::protocol::growing_timeouts;

@@ -12,8 +12,9 @@ use crate::browser::platform::dom;
 use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::Page;
-use consensus_presentation::map::{self, Cell, Results, SAMPLES, Trial};
-use consensus_presentation::map::{Column, Outcome, Row, Section, Square, Verdict, table_words as words};
+use consensus_presentation::map::{
+    self, Cell, Column, Outcome, Results, Row, SAMPLES, Section, Square, Trial, Verdict, table_words as words,
+};
 use consensus_views::geometry::px;
 use std::rc::Rc;
 use yew::prelude::*;

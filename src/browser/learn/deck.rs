@@ -8,8 +8,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::run::Run;
 use consensus_narration::headline::Headline;
 use consensus_presentation::player::Player;
-use consensus_teaching::deck::{Deck, SlideLocation, shows_own_words, under_title};
-use consensus_teaching::deck::{Entry, words};
+use consensus_teaching::deck::{Deck, Entry, SlideLocation, shows_own_words, under_title, words};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -11,8 +11,7 @@ use crate::browser::widgets::glossary::Explained;
 use consensus_presentation::player::Player;
 use consensus_presentation::view::View;
 use consensus_teaching::learning::help::{Move, Offer, moves};
-use consensus_teaching::learning::rejection;
-use consensus_teaching::learning::words;
+use consensus_teaching::learning::{rejection, words};
 use yew::prelude::*;
 
 /// The simulated time between checks for a dead end during playback. A check is costly, as it may replay the run.

@@ -18,11 +18,10 @@ use crate::browser::widgets::filter;
 use crate::browser::widgets::link::Link;
 use crate::route::{Destination, Filter, Page};
 use consensus_engine::learning::{Challenge, Lesson};
-use consensus_teaching::class;
 use consensus_teaching::homework::words::CHANGED_SINCE;
 use consensus_teaching::learning::words;
 use consensus_teaching::record::progress::{next_lesson, to_retry};
-use consensus_teaching::{record, topics};
+use consensus_teaching::{class, record, topics};
 use std::rc::Rc;
 use yew::prelude::*;
 

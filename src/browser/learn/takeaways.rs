@@ -5,8 +5,7 @@ use crate::browser::library::courses::{self, Course};
 use crate::browser::widgets::glossary::Explained;
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::lesson::Takeaway;
-use consensus_teaching::learning::subject;
-use consensus_teaching::learning::words;
+use consensus_teaching::learning::{subject, words};
 use std::rc::Rc;
 use yew::prelude::*;
 

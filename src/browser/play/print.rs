@@ -1,10 +1,8 @@
 //! Renders a simulation run as a static SVG figure for printing. Errors are messages for the user.
 
 use crate::browser::navigation::state::ScreenState;
-use consensus_figures::figure::has_storyboard;
-use consensus_figures::figure::{Figure, FigureError, Options, Request};
-use consensus_presentation::player::Player;
-use consensus_presentation::player::outcome;
+use consensus_figures::figure::{Figure, FigureError, Options, Request, has_storyboard};
+use consensus_presentation::player::{Player, outcome};
 
 /// Renders the requested figure. If the visitor has chosen one node's perspective, it shows only what that node knows.
 pub(crate) fn figure(player: &Player, request: Request) -> Result<String, FigureError> {

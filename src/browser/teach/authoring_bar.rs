@@ -14,8 +14,7 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::link::Link;
 use crate::route::Page;
 use consensus_engine::session::Session;
-use consensus_teaching::authoring::{Fields, Header};
-use consensus_teaching::authoring::{Kind, challenge, words};
+use consensus_teaching::authoring::{Fields, Header, Kind, challenge, words};
 use yew::prelude::*;
 use yewdux::use_store_value;
 

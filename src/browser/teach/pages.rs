@@ -17,9 +17,8 @@ use crate::browser::widgets::file::OpenBytes;
 use crate::browser::widgets::link::Link;
 use crate::route::Page;
 use consensus_position as position;
-use consensus_teaching::class;
 use consensus_teaching::collection::Part;
-use consensus_teaching::{authoring, marks, outline};
+use consensus_teaching::{authoring, class, marks, outline};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -21,9 +21,8 @@ use consensus_presentation::player::Player;
 use consensus_protocols::erased::program::{NO_FAILURE, ProgramFailure};
 use consensus_simulation::scenario::link;
 use consensus_workbench::steps::{self, Step, Steps};
-use consensus_workbench::violation;
 use consensus_workbench::words::highlight_label;
-use consensus_workbench::{Failure, Scope, Stage, Verdict};
+use consensus_workbench::{Failure, Scope, Stage, Verdict, violation};
 
 /// A failure, and the run that ends in it.
 struct FailureReport<'a> {

@@ -22,8 +22,7 @@ use consensus_engine::session::Session;
 use consensus_presentation::player::Player;
 use consensus_protocols::erased::program::{ProgramFailure, Source};
 use consensus_simulation::scenario::{link, program};
-use consensus_workbench::steps;
-use consensus_workbench::{Scope, Stage, Trial, TrialOptions, Verdict};
+use consensus_workbench::{Scope, Stage, Trial, TrialOptions, Verdict, steps};
 use std::ops::ControlFlow;
 use yew::platform::spawn_local;
 

@@ -5,8 +5,7 @@ use consensus_audit::Report;
 use consensus_checker::swarm;
 use consensus_engine::session::Session;
 use consensus_protocols::protocols::registry;
-use consensus_simulation::scenario::library;
-use consensus_simulation::scenario::{Recording, Scenario};
+use consensus_simulation::scenario::{Recording, Scenario, library};
 use consensus_simulation::trace::JsonLines;
 use test_support::effort::TestEffort;
 

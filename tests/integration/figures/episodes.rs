@@ -4,8 +4,7 @@
 use super::print::{draw, options};
 use super::{spacetime, svg_text, texts};
 use consensus_engine::session::Session;
-use consensus_figures::figure::episode_names;
-use consensus_figures::figure::{Figure, Moment, Options, Request};
+use consensus_figures::figure::{Figure, Moment, Options, Request, episode_names};
 use consensus_simulation::scenario::Scenario;
 use serde_json::{Value, json};
 

@@ -2,7 +2,8 @@
 //! replayed from its scenario file alone.
 
 use consensus_engine::session::Session;
-use consensus_position::raft::{history::Leadership, script::Script};
+use consensus_position::raft::history::Leadership;
+use consensus_position::raft::script::Script;
 use consensus_position::{Entry, Leader, Logs, Panel, Position, Run, ScriptError, Server, Term};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Scenario, Verb};

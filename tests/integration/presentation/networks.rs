@@ -3,8 +3,7 @@
 
 use consensus_engine::session::Session;
 use consensus_presentation::compare::{self, Comparing, FaultChoice, Kind};
-use consensus_presentation::map::{Cell, LIMIT_US, Map, Point, SEEDS, words};
-use consensus_presentation::map::{Column, Row, Verdict};
+use consensus_presentation::map::{Cell, Column, LIMIT_US, Map, Point, Row, SEEDS, Verdict, words};
 use consensus_presentation::player::Player;
 use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::{NodeId, Problem, TimingModel};

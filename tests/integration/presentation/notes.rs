@@ -4,9 +4,7 @@
 use consensus_engine::evaluation::holds;
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Request};
-use consensus_presentation::player::Player;
-use consensus_presentation::player::changes;
-use consensus_presentation::player::{Caption, figure_headline, link_before_first_fault, outcome};
+use consensus_presentation::player::{Caption, Player, changes, figure_headline, link_before_first_fault, outcome};
 use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocols::registry;

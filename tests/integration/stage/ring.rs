@@ -2,10 +2,8 @@
 
 use crate::load::{LAPTOP, PHONE, ROOMS, frame, frame_in, leader, perform, play, player};
 use consensus_presentation::network_panel::Turn;
-use consensus_presentation::player::Player;
-use consensus_presentation::player::turn_dial;
-use consensus_protocols::protocol::NodeRole;
-use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_presentation::player::{Player, turn_dial};
+use consensus_protocols::protocol::{NodeId, NodeRole, NodeSet, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Lateness, Links as LinkOrder, Model, Scenario, Verb, library};
 use consensus_stage::detail::Detail;

@@ -9,8 +9,7 @@ use consensus_simulation::scenario::{Action, LEADER, Model, Scenario, Scheduler,
 use consensus_simulation::simulation::Random;
 use consensus_teaching::authoring::challenge::{self, GROUPS, Goal, Review, words};
 use consensus_teaching::authoring::{Draft, History};
-use consensus_teaching::homework::Assignment;
-use consensus_teaching::homework::{Handout, Source};
+use consensus_teaching::homework::{Assignment, Handout, Source};
 use consensus_views::setup;
 use std::collections::BTreeSet;
 use test_support::cases::{Case, cases};

@@ -2,8 +2,7 @@
 
 use test_support::generated;
 
-use consensus_presentation::glossary::Entry;
-use consensus_presentation::glossary::chapters;
+use consensus_presentation::glossary::{Entry, chapters};
 use consensus_teaching::practice::KINDS;
 
 const PAGE: &str = "docs/glossary.md";

@@ -1,8 +1,7 @@
 //! Plays and prints each of the shipped lecture plans in `www/courses`.
 
-use consensus_engine::learning::Collection;
 use consensus_engine::learning::deck::Run;
-use consensus_engine::learning::{Deck, DeckEntry, PlainSlide, Slide};
+use consensus_engine::learning::{Collection, Deck, DeckEntry, PlainSlide, Slide};
 use consensus_engine::session::Session;
 use consensus_figures::figure::Request;
 use consensus_narration::headline::Headline;

@@ -31,8 +31,7 @@ use anyhow::{Context, Result, bail};
 use page::Build;
 use project::{node_script, run};
 use std::net::TcpListener;
-use std::process::ExitCode;
-use std::process::Stdio;
+use std::process::{ExitCode, Stdio};
 use tools::Tool;
 
 const HELP: &str = "\

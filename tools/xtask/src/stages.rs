@@ -8,16 +8,11 @@ mod runner;
 
 pub(crate) use runner::test;
 
-use crate::browser;
-use crate::cli;
-use crate::guide;
-use crate::lints;
-use crate::packages;
 use crate::page::{self, Build, PAGE_PACKAGE, WASM_TARGET};
 use crate::project::{self, cargo, command, run};
 use crate::tools::{self, Tool};
 use crate::totals::Totals;
-use crate::usual_commands;
+use crate::{browser, cli, guide, lints, packages, usual_commands};
 use anyhow::{Context, Result, bail};
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -3,10 +3,9 @@
 //! The clone is made as Git for Windows makes it: with CRLF wherever `.gitattributes` allows it, and without symbolic
 //! links.
 
-use crate::browser;
-use crate::page;
 use crate::project::{self, command, describe, run};
 use crate::tools::Tool;
+use crate::{browser, page};
 use anyhow::{Context, Result, anyhow, bail};
 use std::fs;
 use std::net::{TcpListener, TcpStream};

@@ -2,8 +2,7 @@
 
 use super::{MAX_EVENTS, MAX_NODES, Reader};
 use crate::error::ReadErrorKind;
-use crate::json::JsonExt;
-use crate::json::{fingerprint_of_members, hash_bytes};
+use crate::json::{JsonExt, fingerprint_of_members, hash_bytes};
 use crate::message::Message;
 use crate::record::{Call, RawMessage, Record, Records};
 use crate::{Detail, Kind, Line, Log, NO_INDEX, NONE};

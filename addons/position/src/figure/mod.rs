@@ -20,9 +20,8 @@ pub mod words;
 pub(crate) use table::{term_colour, value_colour};
 
 use crate::{Answer, Position};
-use consensus_figures::figure::Document;
 use consensus_figures::figure::slide::{self, Slide};
-use consensus_figures::figure::{sheet as frame, svg};
+use consensus_figures::figure::{Document, sheet as frame, svg};
 
 /// The width of a drawing for paper, in pixels. With its margins, it matches the other figures at 160 mm.
 const PAPER_WIDTH: i32 = 672;

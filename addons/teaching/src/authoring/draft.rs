@@ -2,8 +2,7 @@
 
 use super::files::{Fields, Header};
 use super::words;
-use consensus_engine::learning::Deck;
-use consensus_engine::learning::{Challenge, Collection, DocumentError, Lesson};
+use consensus_engine::learning::{Challenge, Collection, Deck, DocumentError, Lesson};
 use consensus_simulation::scenario::{JsonError, json};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

@@ -1,8 +1,7 @@
 //! Recognises, validates and lists the items of a *collection*, the JSON file that describes a course.
 
-use consensus_engine::learning::Deck;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::learning::{Challenge, DocumentError, Lesson};
+use consensus_engine::learning::{Challenge, Deck, DocumentError, Lesson};
 use consensus_simulation::scenario::{JsonError, Scenario, ScenarioError};
 use consensus_workbench::{Exercise, ExerciseError};
 use serde_json::Value;

@@ -4,8 +4,7 @@
 
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::condition_words::duration;
-use consensus_views::english::count;
-use consensus_views::english::{joined, number, seconds, short_seconds, upper};
+use consensus_views::english::{count, joined, number, seconds, short_seconds, upper};
 
 pub use consensus_stage::words::your_bet;
 

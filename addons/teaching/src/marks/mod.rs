@@ -57,9 +57,8 @@ pub use time::Time;
 
 use crate::class::{Table, likely_challenges, named_challenge};
 use crate::homework::{Assignment, Sheet};
-use consensus_engine::learning::Challenge;
-use consensus_engine::learning::Stamp;
 use consensus_engine::learning::practice::PracticeSet;
+use consensus_engine::learning::{Challenge, Stamp};
 use consensus_simulation::scenario::link::{self, Found};
 use std::rc::Rc;
 

@@ -2,8 +2,7 @@
 //! An [`Offer`] is an item that ships with the playground, and that a lecturer can add to the course.
 
 use super::{EntryError, words};
-use crate::authoring::{Draft, Kind};
-use crate::authoring::{Fields, Header, SetFile};
+use crate::authoring::{Draft, Fields, Header, Kind, SetFile};
 use crate::collection::{Name, Part};
 use consensus_engine::learning::deck::Run;
 use consensus_simulation::scenario::{library, link};

@@ -16,8 +16,7 @@ pub use practice_set::{count_questions, new_set, set_count};
 pub use reopening::{course_of, find_existing_draft, reopen};
 pub use students::StudentsCopy;
 
-use super::authoring::{Draft, Kind};
-use super::authoring::{Fields, Header};
+use super::authoring::{Draft, Fields, Header, Kind};
 use super::collection::Part;
 use serde_json::{Value, json};
 

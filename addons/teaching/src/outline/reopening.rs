@@ -5,8 +5,7 @@
 //! from the drafts where possible.
 
 use super::{CourseError, Drafts, Entry, Group, MAX_TITLE_CHARS, Outline, new_course};
-use crate::authoring::{Draft, Kind};
-use crate::authoring::{Fields, Header};
+use crate::authoring::{Draft, Fields, Header, Kind};
 use crate::collection::Part;
 use consensus_engine::learning::Collection;
 use consensus_simulation::scenario::{json, link};

@@ -6,11 +6,10 @@ use super::{Kind, find_question, positions, run, words};
 use crate::topics;
 use consensus_position::Event;
 use consensus_protocols::protocol::{Command, NodeId};
-use consensus_simulation::english;
 use consensus_simulation::properties::linearizable::{self, Witness};
 use consensus_simulation::properties::{Action, Name, Reply, Status};
-use consensus_simulation::report;
 use consensus_simulation::simulation::{ClientOperation, Random, World, letters};
+use consensus_simulation::{english, report};
 use serde_json::json;
 
 pub(crate) const ORDERS: Kind = Kind {

@@ -5,8 +5,7 @@
 
 use super::{Item, Record, Test, Weakness};
 use crate::learning::course::pages;
-use crate::practice::KINDS;
-use crate::practice::Posed;
+use crate::practice::{KINDS, Posed};
 use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson};
 use consensus_simulation::sorting::CompactSort;

@@ -2,8 +2,7 @@
 //! and weak topics, and reports the topics with wrong answers.
 
 use super::{Record, Score};
-use crate::practice::{Kind, Question};
-use crate::practice::{Posed, pose};
+use crate::practice::{Kind, Posed, Question, pose};
 use crate::topics::{TOPICS, Topic};
 use consensus_engine::learning::Lesson;
 use consensus_simulation::simulation::Random;

@@ -19,9 +19,8 @@ pub mod plans;
 mod reach;
 mod simulator;
 
-use super::cluster::start;
 use super::cluster::transition_cache::TransitionCache;
-use super::cluster::{ClusterBounds, EnabledReductions, Question};
+use super::cluster::{ClusterBounds, EnabledReductions, Question, start};
 use configuration::Configuration;
 use consensus_protocols::protocol::*;
 use consensus_simulation::scenario::Scenario;

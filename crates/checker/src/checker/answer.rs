@@ -4,9 +4,10 @@
 //! *goals*, conditions such as "some node leads" that must be reached before the main search begins. The [`Answer`]
 //! holds the statistics of the search, and a counterexample if there is one.
 
-use super::cluster::SECOND_LEADER_COVERAGE;
 use super::cluster::stages::{AfterGoals, StageResults};
-use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, ModelError, Origin, Question};
+use super::cluster::{
+    Channels, ClusterModel, ClusterStep, Counterexample, ModelError, Origin, Question, SECOND_LEADER_COVERAGE,
+};
 use super::{Bounds, Model, Order, Path, Progress, PropertyKind, Search, StopReason};
 use consensus_protocols::protocol::LeaderModel;
 use consensus_simulation::scenario::Scenario;

@@ -12,10 +12,11 @@ mod script;
 use super::faults::MS;
 use super::{byzantine, membership, permanent_faults};
 use consensus_protocols::erased::AnyProtocol;
-use consensus_protocols::protocol::growing_timeouts;
 use consensus_protocols::protocol::known_settings::{CHECK_QUORUM, LEASE_READS};
 use consensus_protocols::protocol::liars::is_byzantine_setting;
-use consensus_protocols::protocol::{LivenessCondition, Problem, ProtocolInfo, SettingKind, SettingValue, TimingModel};
+use consensus_protocols::protocol::{
+    LivenessCondition, Problem, ProtocolInfo, SettingKind, SettingValue, TimingModel, growing_timeouts,
+};
 use consensus_simulation::scenario::{
     Clients, Disk, Links, Model, Network, Scenario, Scheduler, StateMachine, Step, Stop, Verb,
 };

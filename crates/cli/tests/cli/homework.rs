@@ -2,8 +2,7 @@
 //! a student's ID selects an *instance*: the challenge with a particular seed.
 
 use super::*;
-use consensus_engine::learning::Challenge;
-use consensus_engine::learning::Stamp;
+use consensus_engine::learning::{Challenge, Stamp};
 use consensus_simulation::scenario::link;
 use consensus_teaching::homework::{Instances, Sheet, Student, id_key, instance, student_of};
 use std::rc::Rc;

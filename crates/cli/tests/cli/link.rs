@@ -2,8 +2,7 @@
 
 use super::*;
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::scenario::link;
-use consensus_simulation::scenario::{Recording, Verb};
+use consensus_simulation::scenario::{Recording, Verb, link};
 
 #[test]
 fn a_link_runs_as_its_recording_does() {

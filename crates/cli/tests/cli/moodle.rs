@@ -1,8 +1,7 @@
 //! Tests `consensus grade` on Moodle's export formats. A doubtful grade must never be given without a notice.
 
 use super::*;
-use consensus_engine::learning::Challenge;
-use consensus_engine::learning::Stamp;
+use consensus_engine::learning::{Challenge, Stamp};
 
 const HEADING: &str = "\u{feff}Identifier,\"Full name\",\"Email address\",Status,Grade,\"Maximum grade\",\
     \"Last modified (submission)\",\"Online text\",\"Last modified (grade)\"\n";

@@ -2,8 +2,7 @@
 
 use super::*;
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::scenario::Verb;
-use consensus_simulation::scenario::{Action, Stop, link};
+use consensus_simulation::scenario::{Action, Stop, Verb, link};
 
 /// Runs `session` to its end, and returns its events with their times set to zero.
 fn untimed_events(mut session: Session) -> Vec<Event> {

@@ -15,8 +15,7 @@ mod text;
 
 pub use path::{Path, PathCommand, Segment};
 pub use style::{Ink, Stroke, Style};
-pub use text::line_height;
-pub use text::{Align, Text};
+pub use text::{Align, Text, line_height};
 
 use consensus_views::geometry::{Point, Rect};
 

@@ -2,9 +2,8 @@
 //! screen readers.
 
 use super::document::{Document, Size};
-use super::pixels;
 use super::symbol::{HALF_CELL, Symbol};
-use super::words;
+use super::{pixels, words};
 use crate::drawing::{Drawing, Ink, Style};
 use consensus_simulation::simulation::World;
 use consensus_views::claims::ByzantineClaim;

@@ -70,5 +70,4 @@ pub use beat::{Beat, BeatMessage, Fate};
 pub use claim::{Answer, BeatClaim, Fault, Fold, Merit, Reason, Silence, Support, Tally, Vote};
 pub use phrases::part;
 pub use point::point;
-pub use story::Story;
-pub use story::between;
+pub use story::{Story, between};

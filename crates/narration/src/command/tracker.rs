@@ -13,8 +13,7 @@ use consensus_simulation::scenario::Intervention;
 use consensus_simulation::simulation::{ClientOperation, World};
 use consensus_simulation::trace::Tracer;
 use consensus_views::state::requests::{self, RECENT_EVENTS};
-use consensus_views::state::run;
-use consensus_views::state::waiting;
+use consensus_views::state::{run, waiting};
 
 /// A command counts as complete this long after its reply, even if some node has not applied it.
 const COMPLETION_TIMEOUT_US: u64 = 500_000;

@@ -11,8 +11,7 @@ use consensus_views::claims::verdict::breach;
 use consensus_views::claims::{ByzantineClaim, Claim, Verdict};
 use consensus_views::network;
 use consensus_views::state::names::name_commands;
-use consensus_views::state::safety;
-use consensus_views::state::violation;
+use consensus_views::state::{safety, violation};
 
 /// A property and its status in this run.
 #[derive(Clone, Debug, PartialEq)]

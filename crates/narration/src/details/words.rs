@@ -3,8 +3,7 @@
 pub use consensus_views::message_actions::*;
 
 use crate::details::properties::PropertyLine;
-use consensus_protocols::protocol::Problem;
-use consensus_protocols::protocol::{MessageKind, NodeId};
+use consensus_protocols::protocol::{MessageKind, NodeId, Problem};
 use consensus_simulation::properties::Name;
 
 // Headings and notes.

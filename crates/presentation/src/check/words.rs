@@ -3,8 +3,7 @@
 use consensus_checker::checker::answer_report;
 use consensus_narration::details::words::guarantee;
 use consensus_simulation::scenario::Scenario;
-use consensus_views::english::thousands;
-use consensus_views::english::upper;
+use consensus_views::english::{thousands, upper};
 
 pub const TITLE: &str = "Check all runs within bounds";
 pub const NOTE: &str = "The model checker tries the orders of messages, timeouts and crashes within these bounds. Some rules \

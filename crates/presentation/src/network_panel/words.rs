@@ -1,7 +1,8 @@
 //! The text of the Network panel.
 
 use super::{Baseline, Failover, Turn, Unavailable, outcome};
-use crate::timeline::{self, curve::ProgressChart};
+use crate::timeline::curve::ProgressChart;
+use crate::timeline::{self};
 use consensus_protocols::protocol::{Problem, ProtocolInfo, TimingModel};
 use consensus_simulation::scenario::{Links, Model, Network, Scenario};
 use consensus_simulation::simulation::World;

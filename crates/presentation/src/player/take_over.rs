@@ -5,8 +5,7 @@ use super::{DEFAULT_SPEED_INDEX, Player, SPEEDS};
 use crate::controls::words;
 use consensus_narration::command::input::{self, CommandError};
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::scenario::Action;
-use consensus_simulation::scenario::{Model, Scheduler, Verb};
+use consensus_simulation::scenario::{Action, Model, Scheduler, Verb};
 
 /// Returns whether the switch is on: the visitor delivers the messages, rather than the network or a script.
 pub fn is_on(player: &Player) -> bool {

@@ -20,9 +20,9 @@
 
 pub mod pseudocode;
 
-use crate::protocol::known_settings;
 use crate::protocol::{
     Context, MAX_NODES, NodeId, NodePermutation, NodeSet, Permute, Protocol, Setting, Setup, Timer, joined,
+    known_settings,
 };
 use pseudocode as rule;
 use std::collections::VecDeque;

@@ -11,11 +11,10 @@
 
 use super::error::RecordingError;
 use super::format::bounds;
-use super::json;
 use super::link_text::CRC_32;
 use super::loader::{self, Lookup};
 use super::recording::{ENGINE, Recording};
-use super::{Scenario, link_v1, parse, write};
+use super::{Scenario, json, link_v1, parse, write};
 use crate::input;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64URL;

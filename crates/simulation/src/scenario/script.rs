@@ -3,15 +3,13 @@
 //! Both are objects such as `{"do": "crash", "node": 0}`. The `do` field holds the *verb*, which determines the other
 //! fields.
 
-use super::condition;
 use super::error::ScenarioError;
 use super::fields::{FieldError, Object, array, list, pick, probability};
-use super::format::FixedDelay;
-use super::format::{Count, Lateness, Pattern, Step, Verb, bounds};
+use super::format::{Count, FixedDelay, Lateness, Pattern, Step, Verb, bounds};
 use super::json::{Path, is_word, unsigned};
 use super::names::Names;
-use super::node_name;
 use super::recording::{Action, Intervention};
+use super::{condition, node_name};
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use serde_json::Value;
 

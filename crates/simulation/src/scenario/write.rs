@@ -3,16 +3,13 @@
 
 use super::error::ScenarioError;
 use super::fields::{as_probability, keyword_for};
-use super::format::FixedDelay;
 use super::format::{
-    Clients, Count, Disk, Links, Model, Network, Pattern, Scenario, Scheduler, Step, Stop, Verb, bounds,
+    Clients, Count, Disk, FixedDelay, Links, Model, Network, Pattern, Scenario, Scheduler, Step, Stop, Verb, bounds,
 };
-use super::json;
-use super::loader;
 use super::names::Names;
-use super::node_name;
 use super::parse::{self, LINKS, MODELS, SCHEDULERS, STATE_MACHINES};
 use super::recording::{Action, Intervention, Recording};
+use super::{json, loader, node_name};
 use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 use serde_json::{Map, Value, json};
 

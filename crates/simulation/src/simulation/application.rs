@@ -6,8 +6,7 @@ use crate::properties::{Action, Operation, Reply};
 use crate::scenario::StateMachine;
 use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::persistent_vec::PersistentVec;
-use consensus_protocols::protocol::{Command, Value};
-use consensus_protocols::protocol::{NodeId, SnapshotRef};
+use consensus_protocols::protocol::{Command, NodeId, SnapshotRef, Value};
 use std::ops::{Index, IndexMut};
 
 /// A command that the protocol delivered.

@@ -8,8 +8,7 @@
 
 use super::random::Random;
 use super::types::Stream;
-use crate::scenario::FixedDelay;
-use crate::scenario::{Lateness, Links, Model, Network as NetworkConfig, Scheduler};
+use crate::scenario::{FixedDelay, Lateness, Links, Model, Network as NetworkConfig, Scheduler};
 use consensus_protocols::protocol::{MAX_NODES, NodeId, NodeSet};
 
 /// A message in flight. Each message has an id of its own and is never looked up by its content.

@@ -81,7 +81,8 @@ impl BoundFault {
     }
 
     fn affects_quorum(&self) -> bool {
-        use {FaultKind::*, Verb::*};
+        use FaultKind::*;
+        use Verb::*;
         !self.is_uncertain && matches!(self.kind, ByzantineNodes | Step(Crash { .. } | Pause { .. } | Partition { .. }))
     }
 }

@@ -10,9 +10,8 @@ use crate::inboxes::{Inboxes, Waiting};
 use crate::signs::{Glyph, Sign};
 use crate::words;
 use consensus_protocols::protocol::{NodeId, NodeSet};
-use consensus_views::english;
 use consensus_views::geometry::{Point, Rect};
-use consensus_views::text;
+use consensus_views::{english, text};
 use indexmap::IndexMap;
 
 /// The heights that a card needs for two and for three lines, and its maximum height, as multiples of the font size.

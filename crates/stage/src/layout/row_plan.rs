@@ -1,11 +1,10 @@
 //! Divides the available space among the rows and their nodes, and decides what is folded away if they do not fit.
 
 use super::bands::Bands;
-use super::commands;
 use super::content::{Content, Folding};
 use super::ring::Ring;
 use super::sizes::{self, Room};
-use super::tray;
+use super::{commands, tray};
 use consensus_views::protocols::picture::Picture;
 
 /// The maximum number of rows in a column for which details are folded away: five nodes, of which one is Byzantine.

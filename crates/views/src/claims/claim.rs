@@ -1,8 +1,11 @@
 //! Defines [`Claim`], which wraps every kind of claim in one enum.
 
+use super::change::ChangeClaim;
+use super::decision::DuelClaim;
+use super::limit::LimitClaim;
 use super::{
     BroadcastClaim, ByzantineClaim, DecisionClaim, LogClaim, NetworkClaim, NodeClaim, OrderClaim, PaxosClaim,
-    RoundClaim, StallClaim, Verdict, change::ChangeClaim, decision::DuelClaim, limit::LimitClaim,
+    RoundClaim, StallClaim, Verdict,
 };
 use consensus_protocols::protocol::ProtocolInfo;
 

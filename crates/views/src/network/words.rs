@@ -2,8 +2,7 @@
 //!
 //! Δ is the bound on delays, GST is the time from which it holds, and a *lapse* is a period in which it is violated.
 
-use super::models;
-use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing};
+use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing, models};
 use crate::claims::verdict::{breach, lost_guarantee};
 use crate::english::{short_seconds, upper};
 use consensus_protocols::protocol::ProtocolInfo;

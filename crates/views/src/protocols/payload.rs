@@ -2,7 +2,8 @@
 
 use crate::colour;
 use crate::english::NO_OP;
-use crate::protocols::{self, label::Labelled, neutral};
+use crate::protocols::label::Labelled;
+use crate::protocols::{self, neutral};
 use crate::state::names::name_value;
 use crate::state::run;
 use crate::text::shortened;

@@ -14,11 +14,9 @@ pub mod words;
 
 pub use crate::network::promise::{Liveness, Lost, Needs, Promise, Safety};
 pub use crate::network::steps::{beyond_timeouts, destabilize, network_step, start_adversary, stop_adversary};
-pub use choices::scenario_in_model;
-pub use choices::{first_run, has_faults, resized, run_of, with_model, with_protocol};
+pub use choices::{first_run, has_faults, resized, run_of, scenario_in_model, with_model, with_protocol};
 pub use families::Family;
-pub use networks::{LateMessages, MODELS, set_late_messages};
-pub use networks::{first_suspicion, insert_step, opens_at, steps_with_times};
+pub use networks::{LateMessages, MODELS, first_suspicion, insert_step, opens_at, set_late_messages, steps_with_times};
 
 use consensus_protocols::protocol::{Problem, Setting, SettingKind, SettingValue};
 use consensus_protocols::protocols::registry;

@@ -9,8 +9,7 @@ use crate::state::origin::is_authored;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_protocols::protocols::ben_or_log::BenOrLog;
-use consensus_simulation::scenario::FixedDelay;
-use consensus_simulation::scenario::{Links, Network, Recording, Scenario, Scheduler, Step, Verb};
+use consensus_simulation::scenario::{FixedDelay, Links, Network, Recording, Scenario, Scheduler, Step, Verb};
 use consensus_simulation::simulation::World;
 
 const MS: u64 = 1000;

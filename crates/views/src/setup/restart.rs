@@ -1,8 +1,9 @@
 //! Separates a scenario from its faults. This lets a run restart without faults, or replay the same faults after the
 //! user picks another protocol, network or cluster size. *Liars* are Byzantine nodes, and count as faults.
 
+use super::choices::BEFORE_FAULT_US;
 use super::networks::{LateMessages, opens_at, round_down_to_ms, steps_with_times};
-use super::{OPENING_US, byzantine, choices::BEFORE_FAULT_US, prelude};
+use super::{OPENING_US, byzantine, prelude};
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::liars::ByzantineConfig;
 use consensus_protocols::protocol::{Problem, SettingValue};

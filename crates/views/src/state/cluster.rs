@@ -287,8 +287,7 @@ mod tests {
     use super::*;
     use crate::setup;
     use consensus_engine::session::Session;
-    use consensus_simulation::scenario::Links;
-    use consensus_simulation::scenario::Verb;
+    use consensus_simulation::scenario::{Links, Verb};
 
     fn cluster_after(verbs: &[Verb]) -> Cluster {
         // On links that keep order, a cut in one direction stops the acknowledgements of the other one, too.

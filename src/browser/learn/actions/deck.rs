@@ -20,11 +20,9 @@ use crate::browser::play::actions::screens::{run_link, set_screen, show_run, vis
 use crate::browser::play::playback::Playback;
 use crate::route::{Pane, Route};
 use consensus_engine::learning::deck::Run;
-use consensus_presentation::player::Planning;
-use consensus_presentation::player::Player;
+use consensus_presentation::player::{Planning, Player};
 use consensus_simulation::scenario::link;
-use consensus_teaching::deck::{AnySlide, Deck, SlideLocation};
-use consensus_teaching::deck::{Entry, words};
+use consensus_teaching::deck::{AnySlide, Deck, Entry, SlideLocation, words};
 use consensus_views::labels;
 use std::rc::Rc;
 

@@ -3,8 +3,7 @@
 
 use crate::browser::library::learner;
 use crate::browser::platform::storage;
-use consensus_engine::learning::Stamp;
-use consensus_engine::learning::{Challenge, grade};
+use consensus_engine::learning::{Challenge, Stamp, grade};
 use consensus_simulation::scenario::link;
 use consensus_teaching::class::claims;
 

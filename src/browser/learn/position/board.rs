@@ -8,8 +8,7 @@ use super::editing::{self, Editing, Focus};
 use consensus_position::board::{self, Row, Square};
 use consensus_position::choices::{Choice, Group, choices};
 use consensus_position::edit::{Edit, Spot};
-use consensus_position::{Cell, MAX_NODES, Position};
-use consensus_position::{figure, words};
+use consensus_position::{Cell, MAX_NODES, Position, figure, words};
 use yew::prelude::*;
 
 /// Boards with more columns than these limits get successively more compact styles.

@@ -1,8 +1,7 @@
 //! Renders the space–time diagram of broadcasts and deliveries that the user typed.
 
 use consensus_figures::figure::inline_svg;
-use consensus_position::{Answer, Cell, Diagram};
-use consensus_position::{diagram, words};
+use consensus_position::{Answer, Cell, Diagram, diagram, words};
 use consensus_views::geometry::px;
 use std::rc::Rc;
 use yew::prelude::*;

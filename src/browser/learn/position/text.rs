@@ -3,8 +3,7 @@
 use super::editing::{Editing, Focus};
 use crate::browser::platform::dom;
 use crate::browser::widgets::link;
-use consensus_position::Reading;
-use consensus_position::words;
+use consensus_position::{Reading, words};
 use yew::prelude::*;
 
 /// Renders the text area. An invisible copy of the text underneath sets its height and highlights the error.

@@ -3,8 +3,7 @@
 use crate::browser::platform::files::JavaScriptError;
 use crate::browser::platform::{download, png};
 use consensus_engine::session::Session;
-use consensus_figures::figure::has_storyboard;
-use consensus_figures::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, words};
+use consensus_figures::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, has_storyboard, words};
 use consensus_presentation::player::Player;
 use consensus_protocols::protocol::{MessageKind, NodeId};
 use yew::NodeRef;

@@ -15,9 +15,8 @@ use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::use_run;
 use crate::browser::play::state::PlayState;
-use consensus_narration::algorithm::with_identifiers;
 use consensus_narration::algorithm::{
-    Access, Algorithm as Model, Block, Change, Line, Reason, Row, Section, Step, preamble, words,
+    Access, Algorithm as Model, Block, Change, Line, Reason, Row, Section, Step, preamble, with_identifiers, words,
 };
 use consensus_narration::details::Details;
 use consensus_presentation::player::{LineFound, Player};

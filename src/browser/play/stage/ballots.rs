@@ -9,9 +9,8 @@ use crate::browser::widgets::symbols::{Mark, mark, quorum_dots, value};
 use consensus_protocols::protocol::NodeId;
 use consensus_stage::layout::Sizes;
 use consensus_views::english;
-use consensus_views::protocols::paxos::attempts::{Acceptor, Attempt, Attempts, Column};
 use consensus_views::protocols::paxos::attempts::{
-    COLUMNS_PER_BALLOT, has_missed_accept, is_last_with_decision, shows_decision,
+    Acceptor, Attempt, Attempts, COLUMNS_PER_BALLOT, Column, has_missed_accept, is_last_with_decision, shows_decision,
 };
 use consensus_views::protocols::paxos::words;
 use yew::prelude::*;

@@ -18,8 +18,7 @@ use consensus_engine::learning::Lesson;
 use consensus_teaching::authoring::steps::questions::Offer;
 use consensus_teaching::authoring::steps::{LessonStepError, lesson, slide, texts};
 use consensus_teaching::authoring::{Draft, Kind};
-use consensus_teaching::deck::Entry;
-use consensus_teaching::deck::SlideLocation;
+use consensus_teaching::deck::{Entry, SlideLocation};
 use serde_json::Value;
 use std::rc::Rc;
 

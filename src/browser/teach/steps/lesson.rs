@@ -3,9 +3,8 @@
 use super::list::PartList;
 use crate::browser::library::drafts::{Key, edit_draft};
 use crate::browser::teach::draft_field::{Choice, field, fields};
-use consensus_teaching::authoring::Kind;
 use consensus_teaching::authoring::steps::{lesson, texts, words};
-use consensus_teaching::authoring::{Fields, LessonFile, StepFile};
+use consensus_teaching::authoring::{Fields, Kind, LessonFile, StepFile};
 use serde_json::{Value, json};
 use yew::prelude::*;
 

@@ -22,8 +22,7 @@ use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::notice::notice_line;
 use consensus_workbench as run;
-use consensus_workbench::Scope;
-use consensus_workbench::words as run_words;
+use consensus_workbench::{Scope, words as run_words};
 use yew::prelude::*;
 use yewdux::use_store_value;
 

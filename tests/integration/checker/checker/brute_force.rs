@@ -3,9 +3,8 @@
 
 use consensus_checker::checker::answer::{self, Answer};
 use consensus_checker::checker::cluster::{ClusterModel, ClusterStep, Goal, NodeEvent, Origin, Question, State};
-use consensus_checker::checker::request;
 use consensus_checker::checker::valence::{self, Valence};
-use consensus_checker::checker::{Bounds, Order, StopReason};
+use consensus_checker::checker::{Bounds, Order, StopReason, request};
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::{Command, NodeId};
 use consensus_simulation::properties::Name;

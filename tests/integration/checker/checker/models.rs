@@ -1,10 +1,9 @@
 //! Tests the generic search on models of two-phase commit and Paxos. The expected state counts are those published for
 //! Stateright and TLC; see the header of each model.
 
-use consensus_checker::checker::answer;
 use consensus_checker::checker::cluster::Question;
 use consensus_checker::checker::two_phase::{self, TwoPhase};
-use consensus_checker::checker::{Bounds, Model, Order, Progress, PropertyKind, Search, StopReason, StopWhen};
+use consensus_checker::checker::{Bounds, Model, Order, Progress, PropertyKind, Search, StopReason, StopWhen, answer};
 use consensus_simulation::scenario::Scenario;
 use test_support::paxos_tla::{self, Paxos, Rule};
 

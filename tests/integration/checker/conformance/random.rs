@@ -4,8 +4,7 @@ use consensus_checker::swarm;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::Effect;
 use consensus_protocols::protocols::registry;
-use consensus_simulation::scenario::{Disk, Step};
-use consensus_simulation::scenario::{Recording, Scenario, Verb};
+use consensus_simulation::scenario::{Disk, Recording, Scenario, Step, Verb};
 use consensus_simulation::simulation::{Random, World};
 use consensus_simulation::trace::Tracer;
 

@@ -1,6 +1,7 @@
 //! Tests the content of the built-in lessons and challenges: terminology, stated rules, summaries, hints and solutions.
 
-use super::{challenge, challenges, files, lessons::lessons, text};
+use super::lessons::lessons;
+use super::{challenge, challenges, files, text};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::lesson::{Answers, Exercise};
 use consensus_engine::learning::{Challenge, Lesson, grade, solution};

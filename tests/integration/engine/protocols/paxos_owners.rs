@@ -2,8 +2,7 @@
 
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::scenario::Scenario;
-use consensus_simulation::scenario::{Recording, link};
+use consensus_simulation::scenario::{Recording, Scenario, link};
 use serde_json::{Value, json};
 
 fn scenario(settings: Value, script: Value) -> Result<Scenario, String> {

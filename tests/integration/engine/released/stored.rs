@@ -4,11 +4,9 @@
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::grade::grade;
-use consensus_engine::learning::{Challenge, Collection, Deck, Lesson};
-use consensus_engine::learning::{DeckEntry, Slide};
+use consensus_engine::learning::{Challenge, Collection, Deck, DeckEntry, Lesson, Slide};
 use consensus_engine::session::Session;
-use consensus_simulation::scenario::{Recording, Scenario};
-use consensus_simulation::scenario::{library, link};
+use consensus_simulation::scenario::{Recording, Scenario, library, link};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -10,8 +10,7 @@ use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::MessageStatus;
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::past::Past;
-use consensus_views::protocols::paxos::attempts::Attempts;
-use consensus_views::protocols::paxos::attempts::has_missed_accept;
+use consensus_views::protocols::paxos::attempts::{Attempts, has_missed_accept};
 use consensus_views::state::cluster::Cluster;
 use test_support::effort::TestEffort;
 

@@ -13,8 +13,7 @@ use consensus_protocols::protocol::{NodeId, NodeSet, Problem, Purpose, Wait};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Model, Scenario, Verb};
 use consensus_simulation::simulation::{EventKind, MessageStatus, MilestoneKind};
-use consensus_views::english;
-use consensus_views::setup;
+use consensus_views::{english, setup};
 use test_support::ensure;
 
 /// The maximum number of nodes that a sentence lists by name.

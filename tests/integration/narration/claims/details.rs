@@ -10,9 +10,8 @@ use consensus_narration::events::detail::EventDetail;
 use consensus_narration::events::outcome::Outcome;
 use consensus_protocols::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
-use test_support::ensure;
 use test_support::visitor::Moment;
-use test_support::witness;
+use test_support::{ensure, witness};
 
 /// Returns the words of a text that contain a digit: numbers, nodes and the names of commands.
 fn numeric_tokens(text: &str) -> impl Iterator<Item = String> {

@@ -4,8 +4,7 @@
 //! `KEEP_DIAGRAMS` names a folder in which to keep the figures.
 
 use crate::claims::{Checked, Findings};
-use consensus_figures::figure::episode_names;
-use consensus_figures::figure::{Figure, Kind, Options, Request};
+use consensus_figures::figure::{Figure, Kind, Options, Request, episode_names};
 use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_simulation::report::describe;
 use consensus_simulation::simulation::{EventKind, MessageRecord, MessageStatus, MilestoneKind, World};

@@ -32,8 +32,7 @@ mod storyboard;
 mod wording;
 
 use consensus_simulation::scenario::{Model, Scenario};
-use consensus_views::claims::Claim;
-use consensus_views::claims::{ByzantineClaim, OrderClaim};
+use consensus_views::claims::{ByzantineClaim, Claim, OrderClaim};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::cases::{Case, cases};
 use test_support::effort::{TestEffort, env_number};

@@ -9,9 +9,8 @@ use consensus_simulation::diagnosis::stall::Stall;
 use consensus_simulation::scenario::{Action, Scenario, Verb};
 use consensus_views::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NodeClaim};
 use serde_json::json;
-use test_support::ensure;
 use test_support::visitor::Moment;
-use test_support::witness;
+use test_support::{ensure, witness};
 
 /// Returns whether a claim says that the run is stalled.
 fn is_stall(claim: &Claim) -> bool {

@@ -2,8 +2,7 @@
 //! correct protocol survives. The scenarios of `www/scenarios/bugs` show the same in the simulation.
 
 use super::rig::*;
-use consensus_protocols::protocol::{Command, Inspect, Wait};
-use consensus_protocols::protocol::{Effect, Protocol};
+use consensus_protocols::protocol::{Command, Effect, Inspect, Protocol, Wait};
 use consensus_protocols::protocols::multi_paxos::{MultiPaxosTimer, VARIANTS};
 use test_support::harness::{A, B, BallotOracle, C, Cluster, n};
 

@@ -6,11 +6,10 @@
 use super::fair::{self, Bounds};
 use super::rig::{paxos, violated};
 use consensus_protocols::protocol::{Command, Protocol};
-use consensus_protocols::protocols::paxos::Paxos;
-use consensus_protocols::protocols::paxos::PaxosTimer;
 use consensus_protocols::protocols::paxos::ballot::Ballot;
 use consensus_protocols::protocols::paxos::message::PaxosMessage;
 use consensus_protocols::protocols::paxos::variant::{Broken, VARIANTS};
+use consensus_protocols::protocols::paxos::{Paxos, PaxosTimer};
 use test_support::harness::{A, B, C, Cluster, n};
 
 /// Delivers the oldest message of this kind (and value) on the link, if there is one.

@@ -3,10 +3,9 @@
 use super::fair;
 use super::rig::{facts, paxos, proposal};
 use consensus_protocols::protocol::{Fact, Inspect, Message, SettingValue, Wait};
-use consensus_protocols::protocols::paxos::PaxosTimer;
 use consensus_protocols::protocols::paxos::ballot::Ballot;
 use consensus_protocols::protocols::paxos::message::PaxosMessage::{Accept, Accepted, Decided, Nack, Prepare, Promise};
-use consensus_protocols::protocols::paxos::{MAX_TALLIES, Paxos};
+use consensus_protocols::protocols::paxos::{MAX_TALLIES, Paxos, PaxosTimer};
 use test_support::harness::{A, B, C, Cluster, n, nodes, value};
 
 const B3: Ballot = Ballot(3);

@@ -1,8 +1,9 @@
 //! Helpers for the tests of single-decree Paxos.
 
 use consensus_protocols::protocol::{Command, Fact, NodeId};
+use consensus_protocols::protocols::paxos::Paxos;
+use consensus_protocols::protocols::paxos::ballot::Ballot;
 use consensus_protocols::protocols::paxos::stable::Proposal;
-use consensus_protocols::protocols::paxos::{Paxos, ballot::Ballot};
 use test_support::harness::{BallotOracle, Cluster};
 
 /// Returns the proposal of `command` numbered `ballot`.

@@ -1,8 +1,7 @@
 //! Tests the parsing of class tables: CSV exports and plain lists in which each row has a student's name and a link to
 //! the run that they submitted.
 
-use consensus_teaching::class::TableError;
-use consensus_teaching::class::{self, Mark, Table, bounds};
+use consensus_teaching::class::{self, Mark, Table, TableError, bounds};
 use test_support::user_files::{ADDRESS, RUN, case, challenge, solution, wrap};
 
 /// Parses `text` as a table, after replacing each `LINK` with a link to a correct solution.

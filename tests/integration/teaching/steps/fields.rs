@@ -1,7 +1,6 @@
 //! Tests that editing one field of a file preserves all its other fields.
 
-use consensus_teaching::authoring::{ChallengeFile, Fields, StepFile};
-use consensus_teaching::authoring::{Draft, Kind, challenge};
+use consensus_teaching::authoring::{ChallengeFile, Draft, Fields, Kind, StepFile, challenge};
 use serde_json::json;
 
 #[test]

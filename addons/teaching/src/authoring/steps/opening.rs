@@ -8,8 +8,7 @@
 
 use super::LessonStepError;
 use consensus_engine::session::Session;
-use consensus_simulation::scenario::Verb;
-use consensus_simulation::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};
+use consensus_simulation::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Verb, bounds};
 use consensus_simulation::simulation::{Event, World};
 use serde_json::{Value, json};
 

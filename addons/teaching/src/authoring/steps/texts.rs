@@ -2,9 +2,8 @@
 
 use super::{ContentError, TextError, words};
 use crate::authoring::files::{Fields, LessonFile, PlainFile, SlideFile, StepFile, slides, steps};
-use consensus_engine::learning::Lesson;
 use consensus_engine::learning::deck::Narration;
-use consensus_engine::learning::{Deck, PlainSlide};
+use consensus_engine::learning::{Deck, Lesson, PlainSlide};
 use serde_json::Value;
 
 /// The maximum number of words in the text of a lesson step.

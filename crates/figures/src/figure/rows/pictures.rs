@@ -19,8 +19,9 @@ use consensus_views::protocols::ben_or::votes::{Reason, Votes};
 use consensus_views::protocols::broadcast::orders::Orders;
 use consensus_views::protocols::floodset::known_values::Knowledge;
 use consensus_views::protocols::logs::EntryStyle;
-use consensus_views::protocols::paxos::attempts::{Attempt, Attempts, Column};
-use consensus_views::protocols::paxos::attempts::{has_missed_accept, is_last_with_decision, shows_decision};
+use consensus_views::protocols::paxos::attempts::{
+    Attempt, Attempts, Column, has_missed_accept, is_last_with_decision, shows_decision,
+};
 use consensus_views::protocols::words::DECIDES;
 use consensus_views::protocols::work::{Chip, OpenWork};
 use consensus_views::protocols::{ben_or, broadcast, floodset, paxos};

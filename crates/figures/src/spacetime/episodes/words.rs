@@ -7,8 +7,8 @@ use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 use consensus_simulation::simulation::World;
 use consensus_stage::words as stage;
 use consensus_views::english::{count, joined, nodes, quoted};
-use consensus_views::protocols::payload;
-use consensus_views::protocols::{self, narration::Succession};
+use consensus_views::protocols::narration::Succession;
+use consensus_views::protocols::{self, payload};
 use consensus_views::state::entry_status::EntryStatus;
 use indexmap::IndexSet;
 

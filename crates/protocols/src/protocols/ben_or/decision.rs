@@ -2,10 +2,9 @@
 
 use super::config::Config;
 use super::message::BenOrMessage;
-use super::pseudocode as rule;
 use super::stable::Write;
 use super::variant::Broken;
-use super::{BINARY, BenOr, Retry, command};
+use super::{BINARY, BenOr, Retry, command, pseudocode as rule};
 use crate::protocol::{Context, NodeId, NodeSet, Value};
 
 /// The factor by which the retransmission timeout grows once a node has decided.

@@ -56,10 +56,10 @@ pub mod stable;
 pub mod variant;
 
 use crate::protocol::{
-    ClientId, Command, Context, Datum, FieldValue, Inspect, LogEntry, NodeId, NodeSet, NodeSummary, Protocol,
-    ProtocolInfo, Pseudocode, Setup, Stable, Timer, TimerPurpose, Value, Variable, Wait,
+    ClientId, Command, Context, Datum, FaultModel, FieldValue, Inspect, LeaderModel, LogEntry, NodeId, NodeSet,
+    NodeSummary, Protocol, ProtocolInfo, ProtocolModel, Pseudocode, Setup, Stable, Timer, TimerPurpose, Value,
+    Variable, Wait,
 };
-use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use config::Config;
 use message::BenOrMessage;
 use pseudocode as rule;

@@ -2,10 +2,9 @@
 
 use super::config::Config;
 use super::message::BenOrMessage;
-use super::pseudocode as rule;
 use super::stable::Write;
 use super::variant::Broken;
-use super::{BINARY, BenOr, command, union};
+use super::{BINARY, BenOr, command, pseudocode as rule, union};
 use crate::protocol::{Context, Fact, NodeId, NodeSet, Value};
 use crate::protocols::voting::{self, Outcome};
 

@@ -40,10 +40,9 @@ pub use message::{Message, Step};
 use super::epoch_log::EpochLog;
 use super::links::Retransmit;
 use crate::protocol::{
-    Command, Context, LivenessCondition, MAX_NODES, NodeId, NodeSet, Problem, Protocol, ProtocolInfo, Pseudocode,
-    Reductions, Setting, SettingsError, Setup, TimingModel, descriptions,
+    Command, Context, FaultModel, LeaderModel, LivenessCondition, MAX_NODES, NodeId, NodeSet, Problem, Protocol,
+    ProtocolInfo, ProtocolModel, Pseudocode, Reductions, Setting, SettingsError, Setup, TimingModel, descriptions,
 };
-use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use disk::Disk;
 use message::Batches;
 use pseudocode as rule;

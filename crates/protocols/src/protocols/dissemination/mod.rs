@@ -25,11 +25,10 @@ pub(crate) use seen::Seen;
 
 use super::links::{LinkConfig, Links, RETRANSMIT, RETRANSMIT_MS, Retransmit};
 use crate::protocol::{
-    Command, Context, Datum, Inspect, Interchangeable, LivenessCondition, NodeId, NodePermutation, NodeSet,
-    NodeSummary, Permute, Problem, Protocol, ProtocolInfo, Pseudocode, Reductions, Setup, Symmetry, TimerPurpose,
-    TimingModel, Value, Variable, Variant, Wait, joined,
+    Command, Context, Datum, FaultModel, Inspect, Interchangeable, LeaderModel, LivenessCondition, NodeId,
+    NodePermutation, NodeSet, NodeSummary, Permute, Problem, Protocol, ProtocolInfo, ProtocolModel, Pseudocode,
+    Reductions, Setup, Symmetry, TimerPurpose, TimingModel, Value, Variable, Variant, Wait, joined,
 };
-use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use outlet::ContextOutlet;
 use pseudocode::{self as rule, relay};
 use std::fmt::Debug;

@@ -47,12 +47,11 @@ pub mod variant;
 
 pub use super::flooding::Round;
 
-use crate::protocol::NodeSet;
 use crate::protocol::{
-    Command, Context, Datum, Fact, FieldValue, Inspect, LogEntry, NodeId, NodeRole, NodeSummary, Protocol,
-    ProtocolInfo, Pseudocode, Reductions, Setup, TimerPurpose, Value, Variable, Wait,
+    Command, Context, Datum, Fact, FaultModel, FieldValue, Inspect, LeaderModel, LogEntry, NodeId, NodeRole, NodeSet,
+    NodeSummary, Protocol, ProtocolInfo, ProtocolModel, Pseudocode, Reductions, Setup, TimerPurpose, Value, Variable,
+    Wait,
 };
-use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use crate::protocols::flooding::{Rounds, Set};
 use config::Config;
 use message::Flood;

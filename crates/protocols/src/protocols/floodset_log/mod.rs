@@ -27,11 +27,10 @@ use super::epoch_log::{EpochLog, set};
 use super::flooding::{self, Disk, ROUND_MS, Round, Rounds, Set};
 
 use crate::protocol::{
-    Command, Context, Datum, Fact, Inspect, LivenessCondition, LogEntry, MAX_NODES, NodeId, NodeRole, NodeSet,
-    NodeSummary, Problem, Protocol, ProtocolInfo, Pseudocode, Reductions, Setting, SettingsError, Setup, TimerPurpose,
-    TimingModel, Value, Variable, descriptions,
+    Command, Context, Datum, Fact, FaultModel, Inspect, LeaderModel, LivenessCondition, LogEntry, MAX_NODES, NodeId,
+    NodeRole, NodeSet, NodeSummary, Problem, Protocol, ProtocolInfo, ProtocolModel, Pseudocode, Reductions, Setting,
+    SettingsError, Setup, TimerPurpose, TimingModel, Value, Variable, descriptions,
 };
-use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use pseudocode as rule;
 use std::collections::BTreeSet;
 use variant::{Broken, VARIANTS};

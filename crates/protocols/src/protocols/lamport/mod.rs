@@ -32,10 +32,10 @@ use super::links::{RETRANSMIT_MS, Retransmit};
 use crate::persistent_map::PersistentMap;
 use crate::persistent_vec::PersistentVec;
 use crate::protocol::{
-    Command, Context, Datum, Inspect, LivenessCondition, NodeId, NodeSet, Problem, Protocol, ProtocolInfo, Pseudocode,
-    Reductions, Setup, Stable, TimerPurpose, TimingModel, Value, Variable, Wait, braced, descriptions, joined,
+    Command, Context, Datum, FaultModel, Inspect, LeaderModel, LivenessCondition, NodeId, NodeSet, Problem, Protocol,
+    ProtocolInfo, ProtocolModel, Pseudocode, Reductions, Setup, Stable, TimerPurpose, TimingModel, Value, Variable,
+    Wait, braced, descriptions, joined,
 };
-use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use pseudocode as rule;
 use variant::{Broken, VARIANTS};
 

@@ -1,7 +1,6 @@
 //! The acceptor: phase 1(b) for all slots at once, phase 2(b) for one slot.
 
-use super::pseudocode as rule;
-use super::{Ballot, Broken, Change, Config, Entry, MultiPaxos, MultiPaxosMessage, Slot};
+use super::{Ballot, Broken, Change, Config, Entry, MultiPaxos, MultiPaxosMessage, Slot, pseudocode as rule};
 use crate::protocol::{Context, Fact, NodeId};
 
 impl MultiPaxos {

@@ -1,10 +1,11 @@
 //! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
-use crate::protocol::growing_timeouts;
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
-use crate::protocol::{LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions, majority};
+use crate::protocol::{
+    LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions, growing_timeouts, majority,
+};
 use crate::protocols::backoff::Backoff;
 use crate::protocols::log_promises;
 

@@ -1,9 +1,8 @@
 //! Phase 1, once for all slots, and the reaction to a higher ballot.
 
 use super::leader::Leadership;
-use super::pseudocode as rule;
 use super::replica::RemoteLog;
-use super::{Ballot, Broken, Config, Entry, MultiPaxos, MultiPaxosMessage, MultiPaxosTimer, Phase};
+use super::{Ballot, Broken, Config, Entry, MultiPaxos, MultiPaxosMessage, MultiPaxosTimer, Phase, pseudocode as rule};
 use crate::protocol::{Command, Context, Fact, NodeId, NodeSet};
 
 impl MultiPaxos {

@@ -1,8 +1,9 @@
 //! The leader: phase 2 for many slots concurrently, heartbeats, retransmissions, and catching up lagging followers.
 
-use super::pseudocode as rule;
-use super::{Ballot, Broken, Change, Config, Entry, MultiPaxos, MultiPaxosMessage, MultiPaxosTimer, Phase};
-use super::{Proposal, Slot};
+use super::{
+    Ballot, Broken, Change, Config, Entry, MultiPaxos, MultiPaxosMessage, MultiPaxosTimer, Phase, Proposal, Slot,
+    pseudocode as rule,
+};
 use crate::protocol::{Command, Context, Fact, NodeId, NodeSet};
 
 /// The maximum number of commands that wait for a slot. Further clients are redirected to another node.

@@ -96,8 +96,10 @@ pub use stable::{Change, Disk, Write};
 pub use variant::{Broken, VARIANTS};
 
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
-use crate::protocol::{Command, Context, Fact, NodeId, NodeSet, Protocol, ProtocolInfo, Pseudocode, Setup, Timer};
-use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
+use crate::protocol::{
+    Command, Context, Deadline, Fact, FaultModel, LeaderModel, NodeId, NodeSet, Protocol, ProtocolInfo, ProtocolModel,
+    Pseudocode, Setup, Timer,
+};
 use leader::Leadership;
 use pseudocode as rule;
 use replica::RemoteLog;

@@ -1,7 +1,6 @@
 //! The replica: learns the chosen commands, and executes them in the order of the slots.
 
-use super::pseudocode as rule;
-use super::{Ballot, Broken, Change, Config, Entry, MultiPaxos, Phase, Slot};
+use super::{Ballot, Broken, Change, Config, Entry, MultiPaxos, Phase, Slot, pseudocode as rule};
 use crate::protocol::{Command, Context, Fact, NodeId, SnapshotRef};
 
 /// How many earlier slots are searched for a duplicate of a command. The result is used only to report a rule.

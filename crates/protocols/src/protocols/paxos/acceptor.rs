@@ -1,12 +1,11 @@
 //! The acceptor: phase 1(b) and 2(b).
 
-use super::Paxos;
 use super::ballot::Ballot;
 use super::config::Config;
 use super::message::PaxosMessage;
-use super::pseudocode as rule;
 use super::stable::{Disk, Proposal, Write};
 use super::variant::Broken;
+use super::{Paxos, pseudocode as rule};
 use crate::protocol::{Context, Fact, NodeId};
 
 impl Paxos {

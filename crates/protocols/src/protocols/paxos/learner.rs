@@ -3,10 +3,9 @@
 use super::ballot::Ballot;
 use super::config::Config;
 use super::message::PaxosMessage;
-use super::pseudocode as rule;
 use super::stable::{Proposal, Write};
 use super::variant::Broken;
-use super::{Paxos, PaxosTimer};
+use super::{Paxos, PaxosTimer, pseudocode as rule};
 use crate::protocol::{Context, Fact, NodeId, NodeSet, Value};
 
 /// The number of proposals for which a learner counts acceptances at the same time.

@@ -81,10 +81,10 @@ pub mod variant;
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::pseudocode::Operand;
 use crate::protocol::{
-    Command, Context, Datum, Fact, FieldValue, Inspect, LogEntry, NodeId, NodeRole, NodeSet, NodeSummary, Protocol,
-    ProtocolInfo, Pseudocode, Quorum, Setup, Stable, Timer, TimerPurpose, Value, Variable, Wait,
+    Command, Context, Datum, Deadline, Fact, FaultModel, FieldValue, Inspect, LeaderModel, LogEntry, NodeId, NodeRole,
+    NodeSet, NodeSummary, Protocol, ProtocolInfo, ProtocolModel, Pseudocode, Quorum, Setup, Stable, Timer,
+    TimerPurpose, Value, Variable, Wait,
 };
-use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
 use ballot::Ballot;
 use config::Config;
 use learner::Tally;

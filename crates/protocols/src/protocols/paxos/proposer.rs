@@ -3,10 +3,9 @@
 use super::ballot::Ballot;
 use super::config::Config;
 use super::message::PaxosMessage;
-use super::pseudocode as rule;
 use super::stable::{Proposal, Write};
 use super::variant::Broken;
-use super::{Paxos, Phase};
+use super::{Paxos, Phase, pseudocode as rule};
 use crate::protocol::{Command, Context, Fact, NodeId, NodeSet};
 
 /// In [`Broken::IdFirst`], the ballots of a node begin this many rounds above those of the node before it.

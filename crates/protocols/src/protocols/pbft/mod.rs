@@ -28,13 +28,12 @@ mod view_change;
 pub use message::{Message, Phase, Report};
 
 use super::dissemination::Clients;
-use crate::protocol::growing_timeouts;
 use crate::protocol::liars::{self, FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{
-    self, Command, Context, Fact, LivenessCondition, NodeId, NodeSet, Problem, Protocol, ProtocolInfo, Pseudocode,
-    Reductions, Setting, Setup, Stable, TimingModel, descriptions, majority,
+    self, Command, Context, Deadline, Fact, FaultModel, LeaderModel, LivenessCondition, NodeId, NodeSet, Problem,
+    Protocol, ProtocolInfo, ProtocolModel, Pseudocode, Reductions, Setting, Setup, Stable, TimingModel, descriptions,
+    growing_timeouts, majority,
 };
-use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
 use disk::{Disk, Write};
 use pseudocode as rule;
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,13 +1,12 @@
 //! Raft's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
-use crate::protocol::growing_timeouts;
 use crate::protocol::known_settings::{CHECK_QUORUM, CLOCK_DRIFT_PPM, INITIAL_MEMBERS, LEASE_READS, PRE_VOTE};
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
 use crate::protocol::{
-    LivenessCondition, NodeSet, Problem, ProtocolInfo, Setting, SettingsError, Setup, TimingModel, descriptions,
+    LivenessCondition, NodeSet, Preset, Problem, ProtocolInfo, Setting, SettingValue, SettingsError, Setup,
+    TimingModel, descriptions, growing_timeouts,
 };
-use crate::protocol::{Preset, SettingValue};
 use crate::protocols::log_promises;
 
 /// The configuration that all nodes of a cluster share.

@@ -1,8 +1,9 @@
 //! Leader election (§5.2, §5.4.1), with PreVote (thesis §9.6) and the quorum check (thesis §6.2, §4.2.3).
 
-use super::pseudocode as rule;
-use super::{Broken, Config, Leadership, Raft, RaftMessage, RaftTimer, Role, Term};
-use super::{Change, Entry, Index, Write};
+use super::{
+    Broken, Change, Config, Entry, Index, Leadership, Raft, RaftMessage, RaftTimer, Role, Term, Write,
+    pseudocode as rule,
+};
 use crate::protocol::{Command, Context, Fact, NodeId, NodeSet};
 
 /// The end of a log, ordered by how up-to-date the log is (§5.4.1): by the last term, then by the length.

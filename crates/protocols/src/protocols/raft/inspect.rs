@@ -3,10 +3,9 @@
 use super::log::Log;
 use super::variant::Broken;
 use super::{Config, Index, Leadership, Raft, RaftTimer, Role};
-use crate::protocol::VOTES;
 use crate::protocol::acceptance::{AcceptanceScope, Acceptances};
 use crate::protocol::{
-    Datum, FieldValue, Inspect, LogEntry, NodeId, NodeRole, NodeSet, NodeSummary, Quorum, TimerPurpose, Value,
+    Datum, FieldValue, Inspect, LogEntry, NodeId, NodeRole, NodeSet, NodeSummary, Quorum, TimerPurpose, VOTES, Value,
     Variable, Wait, joined, majority,
 };
 

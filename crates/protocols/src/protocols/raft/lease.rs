@@ -5,8 +5,7 @@
 //! before it votes, and the leader shortens the lease by the maximum drift of two clocks. If a clock jumps or drifts
 //! further, reads can be stale.
 
-use super::pseudocode as rule;
-use super::{Broken, Config, Raft, RaftMessage, RaftTimer, Role, Term};
+use super::{Broken, Config, Raft, RaftMessage, RaftTimer, Role, Term, pseudocode as rule};
 use crate::protocol::{Command, Context, NodeId, reached_by_majority};
 
 /// The maximum number of rounds that can wait for a majority. Older rounds count as lost.

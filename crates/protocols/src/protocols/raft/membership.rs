@@ -2,8 +2,7 @@
 //! command whose value is "add n3" or "remove n3".
 
 use super::progress::{LOSS_TIMEOUT_HEARTBEATS, Leadership};
-use super::pseudocode as rule;
-use super::{Broken, Config, Index, Raft, Role};
+use super::{Broken, Config, Index, Raft, Role, pseudocode as rule};
 use crate::protocol::{Command, Context, Fact, Membership, NodeId, NodeSet, majority};
 
 /// The number of unanswered heartbeats after which a leader stops trying to add a node. The client will retry.

@@ -72,8 +72,10 @@ pub use progress::{Leadership, Progress};
 pub use stable::{Change, RaftStable, Write};
 pub use variant::{Broken, VARIANTS};
 
-use crate::protocol::{Command, Context, Fact, NodeId, NodeSet, Protocol, ProtocolInfo, Pseudocode, Setup, Timer};
-use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
+use crate::protocol::{
+    Command, Context, Deadline, Fact, FaultModel, LeaderModel, NodeId, NodeSet, Protocol, ProtocolInfo, ProtocolModel,
+    Pseudocode, Setup, Timer,
+};
 use election::LogEnd;
 use pseudocode as rule;
 use replication::{AppendRequest, ConflictHint};

@@ -1,8 +1,9 @@
 //! Log replication (§5.3) and the commit rule (§5.4.2).
 
 use super::progress::LOSS_TIMEOUT_HEARTBEATS;
-use super::pseudocode as rule;
-use super::{Broken, Change, Config, Entries, Entry, Index, Raft, RaftMessage, RaftTimer, Role, Term, Write};
+use super::{
+    Broken, Change, Config, Entries, Entry, Index, Raft, RaftMessage, RaftTimer, Role, Term, Write, pseudocode as rule,
+};
 use crate::protocol::{Command, Context, Fact, NodeId};
 
 /// The fields of an AppendEntries request, except for leaderId.

@@ -1,7 +1,6 @@
 //! Log compaction (§7): each node takes its own snapshots; a leader sends its own to a follower that is too far behind.
 
-use super::pseudocode as rule;
-use super::{Change, Config, Index, Raft, RaftMessage, Term, Write};
+use super::{Change, Config, Index, Raft, RaftMessage, Term, Write, pseudocode as rule};
 use crate::protocol::{Context, Fact, NodeId, NodeSet, SnapshotRef};
 
 /// A leader's snapshot, with the term and the members at its last index.

@@ -34,11 +34,10 @@ use super::dissemination::{Clients, Envelope, Seen};
 use super::links::{LinkConfig, Links, RETRANSMIT, RETRANSMIT_MS, Retransmit};
 use crate::persistent_map::PersistentMap;
 use crate::protocol::{
-    Command, Context, Datum, Inspect, LivenessCondition, MAX_NODES, NodeId, NodeSet, NodeSummary, Problem, Protocol,
-    ProtocolInfo, Pseudocode, Reductions, Setting, SettingsError, Setup, TimerPurpose, TimingModel, Value, Variable,
-    Wait, braced, descriptions,
+    Command, Context, Datum, FaultModel, Inspect, LeaderModel, LivenessCondition, MAX_NODES, NodeId, NodeSet,
+    NodeSummary, Problem, Protocol, ProtocolInfo, ProtocolModel, Pseudocode, Reductions, Setting, SettingsError, Setup,
+    TimerPurpose, TimingModel, Value, Variable, Wait, braced, descriptions,
 };
-use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use pseudocode as rule;
 use variant::{Broken, VARIANTS};
 

@@ -1,9 +1,10 @@
 //! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
-use crate::protocol::growing_timeouts;
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
-use crate::protocol::{LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
+use crate::protocol::{
+    LivenessCondition, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions, growing_timeouts,
+};
 use crate::protocols::log_promises;
 
 /// The longest view-change timeout, as a multiple of the initial one.

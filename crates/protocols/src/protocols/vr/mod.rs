@@ -97,8 +97,10 @@ pub(crate) use transfer::Transfer;
 pub use variant::{Broken, VARIANTS};
 pub use view_change::Change;
 
-use crate::protocol::{Command, Context, Fact, NodeId, NodeSet, Protocol, ProtocolInfo, Pseudocode, Setup, Timer};
-use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
+use crate::protocol::{
+    Command, Context, Deadline, Fact, FaultModel, LeaderModel, NodeId, NodeSet, Protocol, ProtocolInfo, ProtocolModel,
+    Pseudocode, Setup, Timer,
+};
 use normal::Prepare;
 use pseudocode as rule;
 

@@ -1,7 +1,6 @@
 //! Normal operation (§4.1), in which only replicas with the status normal take part.
 
-use super::pseudocode as rule;
-use super::{Broken, Config, Entry, OpNumber, Status, ViewNumber, Vr, VrMessage, VrTimer};
+use super::{Broken, Config, Entry, OpNumber, Status, ViewNumber, Vr, VrMessage, VrTimer, pseudocode as rule};
 use crate::protocol::{Command, Context, NodeId, reached_by_majority};
 
 /// The fields of a PREPARE message.

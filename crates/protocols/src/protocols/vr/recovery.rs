@@ -1,7 +1,8 @@
 //! Recovery (§4.3): a restarted replica does not participate until its state is at least as recent as before its crash.
 
-use super::pseudocode as rule;
-use super::{Broken, Config, Entries, OpNumber, Status, ViewNumber, Vr, VrMessage, VrTimer, senders};
+use super::{
+    Broken, Config, Entries, OpNumber, Status, ViewNumber, Vr, VrMessage, VrTimer, pseudocode as rule, senders,
+};
 use crate::protocol::{Context, NodeId};
 
 /// The contents of a RECOVERYRESPONSE.

@@ -1,7 +1,6 @@
 //! State transfer (§5.2), by which a replica that has fallen behind without a crash catches up.
 
-use super::pseudocode as rule;
-use super::{Broken, Config, Entry, OpNumber, Status, ViewNumber, Vr, VrMessage, VrTimer};
+use super::{Broken, Config, Entry, OpNumber, Status, ViewNumber, Vr, VrMessage, VrTimer, pseudocode as rule};
 use crate::protocol::{Context, NodeId};
 
 /// A state transfer that this replica has requested.

@@ -2,8 +2,9 @@
 
 use super::config::MAX_TIMEOUT_FACTOR;
 use super::message::Report;
-use super::pseudocode as rule;
-use super::{Broken, Config, Disk, Entry, OpNumber, Status, ViewNumber, Vr, VrMessage, VrTimer, senders};
+use super::{
+    Broken, Config, Disk, Entry, OpNumber, Status, ViewNumber, Vr, VrMessage, VrTimer, pseudocode as rule, senders,
+};
 use crate::protocol::{Context, NodeId, NodeSet};
 
 /// The progress of a view change.

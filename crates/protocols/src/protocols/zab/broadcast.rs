@@ -1,7 +1,6 @@
 //! Phase 3, Broadcast: the primary replicates its transactions, as in a two-phase commit without aborts.
 
-use super::pseudocode as rule;
-use super::{Body, Broken, Config, State, Txn, Write, Zab, Zxid};
+use super::{Body, Broken, Config, State, Txn, Write, Zab, Zxid, pseudocode as rule};
 use crate::protocol::{Command, Context, NodeId, reached_by_majority};
 
 impl Zab {

@@ -1,7 +1,6 @@
 //! Phase 1, Discovery: the prospective leader chooses a new epoch, and adopts the most recent history of a quorum.
 
-use super::pseudocode as rule;
-use super::{Body, Broken, Config, Epoch, Phase, State, Txns, Write, Zab};
+use super::{Body, Broken, Config, Epoch, Phase, State, Txns, Write, Zab, pseudocode as rule};
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 
 impl Zab {

@@ -9,8 +9,10 @@
 //! by one elect the same leader as in ZooKeeper.
 
 use super::channel::Channel;
-use super::pseudocode as rule;
-use super::{Body, Config, Election, Following, Leadership, Mode, Phase, State, Vote, Zab, ZabMessage, ZabTimer};
+use super::{
+    Body, Config, Election, Following, Leadership, Mode, Phase, State, Vote, Zab, ZabMessage, ZabTimer,
+    pseudocode as rule,
+};
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 use std::cmp::Reverse;
 

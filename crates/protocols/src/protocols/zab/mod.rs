@@ -95,8 +95,10 @@ pub use stable::{Write, ZabStable};
 pub use state::{Election, Following, Leadership, Mode, Phase, State};
 pub use variant::{Broken, VARIANTS};
 
-use crate::protocol::{Command, Context, Fact, NodeId, NodeSet, Protocol, ProtocolInfo, Pseudocode, Setup, Timer};
-use crate::protocol::{Deadline, FaultModel, LeaderModel, ProtocolModel};
+use crate::protocol::{
+    Command, Context, Deadline, Fact, FaultModel, LeaderModel, NodeId, NodeSet, Protocol, ProtocolInfo, ProtocolModel,
+    Pseudocode, Setup, Timer,
+};
 use channel::{Fit, Link};
 use pseudocode as rule;
 

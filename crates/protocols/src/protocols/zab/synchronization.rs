@@ -1,8 +1,8 @@
 //! Phase 2, Synchronization: a quorum accepts the leader's history. A follower that joins later goes through it, too.
 
-use super::pseudocode as rule;
 use super::{
     Body, Broken, Config, Epoch, Index, Leadership, Phase, State, Sync, Txn, Txns, Write, Zab, ZabTimer, Zxid,
+    pseudocode as rule,
 };
 use crate::protocol::{Context, Fact, NodeId, NodeSet};
 

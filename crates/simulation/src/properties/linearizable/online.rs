@@ -4,10 +4,9 @@
 //! a [`RegisterSearch`] tries to reorder a suffix of the linearization: first a few operations, then more, and finally
 //! all of them. Only the search over all operations can prove that the history is not linearizable.
 
-use super::DEFAULT_STEPS;
 use super::history::{Action as RegisterAction, NULL, ValueId};
 use super::search::{Call, RegisterSearch, SearchResult};
-use super::stale;
+use super::{DEFAULT_STEPS, stale};
 use crate::properties::observation::{Action, Operation, Reply};
 use crate::properties::reference_machine::{Register, agrees};
 use consensus_protocols::persistent_map::PersistentMap;

@@ -5,9 +5,8 @@
 use super::World;
 use crate::properties::{Name, Property, Status};
 use crate::scenario::Model;
-use consensus_protocols::protocol::growing_timeouts;
 use consensus_protocols::protocol::known_settings::BACKOFF_MAX_MS;
-use consensus_protocols::protocol::{Deadline, SettingKind, SettingValue, TimingModel};
+use consensus_protocols::protocol::{Deadline, SettingKind, SettingValue, TimingModel, growing_timeouts};
 
 /// A user-written protocol declares no timeouts. It must tolerate disk writes of up to this many µs, or up to Δ if that
 /// is longer.

@@ -3,8 +3,7 @@
 //! The page shows these descriptions when the user inspects a message or a node. The labels of the protocol's
 //! visualisation are here too.
 
-use super::attempts::{Acceptor, Attempt, Attempts};
-use super::attempts::{has_missed_accept, shows_decision};
+use super::attempts::{Acceptor, Attempt, Attempts, has_missed_accept, shows_decision};
 use crate::english::{count, nodes, number, quoted, upper};
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;

@@ -8,8 +8,7 @@ use crate::protocols::facts::state_of;
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_protocols::protocol::{FieldValue, NodeId, Purpose};
-use consensus_protocols::protocols::zab::Zab;
-use consensus_protocols::protocols::zab::pseudocode as rule;
+use consensus_protocols::protocols::zab::{Zab, pseudocode as rule};
 use consensus_simulation::simulation::World;
 use consensus_simulation::trace::TraceMessage;
 

@@ -6,8 +6,7 @@
 
 use consensus_checker::checker::answer::{self, Answer};
 use consensus_checker::checker::cluster::{Goal, Question};
-use consensus_checker::checker::request;
-use consensus_checker::checker::{Bounds, Order, StopReason};
+use consensus_checker::checker::{Bounds, Order, StopReason, request};
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::properties::{Name, Status};

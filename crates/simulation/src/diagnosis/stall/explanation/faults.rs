@@ -7,8 +7,7 @@ use crate::diagnosis::{is_or_are, names};
 use crate::english::{self, percent};
 use crate::scenario::bounds;
 use crate::simulation::{MessageRule, TimingAssumption, World};
-use consensus_protocols::protocol::growing_timeouts;
-use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue, growing_timeouts};
 
 /// Returns a sentence that names all of `faults`.
 pub(crate) fn describe(world: &World, faults: &[Fault]) -> String {
