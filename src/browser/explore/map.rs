@@ -13,7 +13,7 @@ use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::Page;
 use consensus_presentation::map::{
-    self, Cell, Column, Outcome, Results, Row, SAMPLES, Section, Square, Trial, Verdict, table_words as words,
+    self, Cell, Column, Outcome, Results, Row, SAMPLES, Section, Square, Trial, Verdict, table_words,
 };
 use consensus_views::geometry::px;
 use std::rc::Rc;
@@ -38,11 +38,11 @@ pub(crate) fn page(cx: &AppContext, crash: bool) -> Html {
     };
     html! {
         <section class="pairs" aria-labelledby="map-title">
-            <h1 id="map-title">{ words::TITLE }</h1>
+            <h1 id="map-title">{ table_words::TITLE }</h1>
             <div class="above">
-                <p class="lead">{ words::LEAD }</p>
-                <p role="group" aria-label={words::FAULTS}>
-                    { for [(false, words::NO_CRASH), (true, words::ONE_CRASH)].map(crash_button) }
+                <p class="lead">{ table_words::LEAD }</p>
+                <p role="group" aria-label={table_words::FAULTS}>
+                    { for [(false, table_words::NO_CRASH), (true, table_words::ONE_CRASH)].map(crash_button) }
                 </p>
             </div>
             // A new key remounts the table, which restarts its simulations.
@@ -87,7 +87,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
                 if let Some(square) = square {
                     { button(&cx, square, outcome_of(square)) }
                 } else {
-                    <span class="absent">{ words::NOT_MODELLED }</span>
+                    <span class="absent">{ table_words::NOT_MODELLED }</span>
                 }
             </td>
         }
@@ -96,7 +96,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
         html! {
             <tr class="row">
                 <th scope="row">
-                    <span translate="no">{ words::row(row) }</span>{ " " }<small>{ words::assumption(row) }</small>
+                    <span translate="no">{ table_words::row(row) }</span>{ " " }<small>{ table_words::assumption(row) }</small>
                 </th>
                 { for Column::ALL.map(|column| cell(row.square(column, crash))) }
             </tr>
@@ -106,11 +106,11 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
         html! {
             <tbody>
                 if section != Section::TotalOrder {
-                    <tr class="group"><th scope="rowgroup" colspan="6">{ words::section(section) }</th></tr>
+                    <tr class="group"><th scope="rowgroup" colspan="6">{ table_words::section(section) }</th></tr>
                 }
                 { for Row::all().filter(|row| row.section() == section).map(row) }
                 if section == Section::TotalOrder {
-                    <tr class="group"><td class="key" colspan="6">{ words::KEY }</td></tr>
+                    <tr class="group"><td class="key" colspan="6">{ table_words::KEY }</td></tr>
                 }
             </tbody>
         }
@@ -128,7 +128,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
             <thead>
                 <tr>
                     <th scope="col"><span class="hidden">{ map::words::PROTOCOL }</span></th>
-                    { for Column::ALL.map(words::column).map(column) }
+                    { for Column::ALL.map(table_words::column).map(column) }
                 </tr>
             </thead>
             { for Section::ALL.map(section) }
@@ -146,7 +146,7 @@ fn button(cx: &AppContext, square: Square, outcome: Option<&Outcome>) -> Html {
         Verdict::Diverges => "diverged",
     });
     let content = |outcome: &Outcome| {
-        let [symbol, label, caveat] = words::verdict(square, outcome.verdict);
+        let [symbol, label, caveat] = table_words::verdict(square, outcome.verdict);
         let mut line = curve_path(&outcome.curve, outcome.top);
         if outcome.verdict == Verdict::Diverges {
             line += FORK_PATH;
@@ -164,7 +164,7 @@ fn button(cx: &AppContext, square: Square, outcome: Option<&Outcome>) -> Html {
         <button type="button" class={classes!("pair", class)}
             id={format!("pair-{}-{}", square.row.first.id, square.column as u8)}
             aria-haspopup="dialog" onclick={cx.on_with(Overlay::Square(square), open_overlay)}>
-            <span class="hidden">{ format!("{}. {}. ", words::row(square.row), words::situation(square)) }</span>
+            <span class="hidden">{ format!("{}. {}. ", table_words::row(square.row), table_words::situation(square)) }</span>
             { for outcome.map(content) }
         </button>
     }
@@ -197,12 +197,12 @@ pub(crate) fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
     };
     let cells = &runs.borrow().cells;
     html! {
-        <Dialog title={words::situation(square)}>
-            <h3>{ words::THEORY }</h3>
-            <p><b>{ common_guarantee.clone() }</b>{ " " }{ words::theorem(square) }</p>
-            <h3>{ words::runs() }</h3>
+        <Dialog title={table_words::situation(square)}>
+            <h3>{ table_words::THEORY }</h3>
+            <p><b>{ common_guarantee.clone() }</b>{ " " }{ table_words::theorem(square) }</p>
+            <h3>{ table_words::runs() }</h3>
             <ul class="trials">{ for cells.iter().map(protocol) }</ul>
-            <p class="soft">{ words::limits() }</p>
+            <p class="soft">{ table_words::limits() }</p>
         </Dialog>
     }
 }

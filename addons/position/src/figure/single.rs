@@ -8,7 +8,6 @@ use super::layout::{LARGE, Layout, MEDIUM};
 use super::symbols::{self, Highlight, LEGEND_SYMBOL_SIZE};
 use super::table::{Cell, Table};
 use super::words;
-use crate as position;
 use crate::diagram::{self, Picture};
 use crate::{Answer, Detail, Finding, Position};
 use consensus_figures::drawing::Ink;
@@ -89,7 +88,7 @@ fn diagram_sheet(picture: Picture, answer: Option<&Answer>, width: i32) -> Sheet
 }
 
 fn highlight(answer: Option<&Answer>, row: usize, column: usize) -> Highlight {
-    let cell = position::Cell { row, column };
+    let cell = crate::Cell { row, column };
     match answer {
         Some(answer) if answer.at_fault.contains(&cell) => Highlight::AtFault,
         Some(answer) if answer.at_risk.contains(&cell) => Highlight::AtRisk,
