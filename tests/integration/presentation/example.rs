@@ -3,8 +3,7 @@
 
 #[test]
 fn the_example_runs() -> Result<(), Box<dyn std::error::Error>> {
-    use consensus_engine::scenario::Scenario;
-    use consensus_engine::session::Session;
+    use consensus_engine::{scenario::Scenario, session::Session};
     use consensus_presentation::beats;
     use consensus_presentation::figure::{Figure, Request};
 
