@@ -12,12 +12,12 @@ use crate::session::{ScriptError, Session};
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeId, Problem, Setting, SettingKind, SettingValue, SettingsError};
 use consensus_protocols::protocols::registry;
-use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::diagnosis;
 use consensus_simulation::properties::Status;
 use consensus_simulation::replay::is_protocol_specific;
 use consensus_simulation::report::Cost;
 use consensus_simulation::scenario::{Action, Intervention, LEADER, Recording, Scenario, Verb};
-use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
+use consensus_simulation::simulation::{EventKind, World};
 
 /// Why a run cannot be repeated on another protocol.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -114,7 +114,7 @@ pub(crate) fn with_faults(recording: Recording) -> Result<Scenario, ComparisonEr
 
 /// Returns the longest time without a newly committed command, µs, after the first one.
 pub(crate) fn standstill(world: &World) -> u64 {
-    let mut times: Vec<u64> = commit_times(world).collect();
+    let mut times: Vec<u64> = world.account().commits().iter().map(|commit| commit.first.at).collect();
     if !times.is_empty() {
         times.push(world.now());
     }
@@ -132,7 +132,7 @@ impl ProtocolResult {
     pub fn of(world: &World) -> ProtocolResult {
         let recovery_us = leader_crashes(world).first().and_then(|(_, at)| {
             let next = world.leaderships().iter().find(|leadership| leadership.from > *at)?;
-            Some(first_commit(world, next.from)? - at)
+            Some(world.account().commit_from(next.from)?.first.at - at)
         });
         ProtocolResult {
             protocol: world.scenario().protocol,
@@ -163,8 +163,7 @@ impl ProtocolResult {
 /// consults the stall diagnosis.
 fn first_violation(world: &World) -> Option<&'static str> {
     world.monitor().violated().map(|violation| violation.name).or_else(|| {
-        let diagnosis = diagnose(world);
-        let properties = world.properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
+        let properties = diagnosis::properties(world);
         properties
             .iter()
             .find(|property| matches!(property.status, Status::Violated { .. }))
@@ -174,7 +173,7 @@ fn first_violation(world: &World) -> Option<&'static str> {
 
 /// Returns the node and the time, in µs, of each crash of a leader.
 pub fn leader_crashes(world: &World) -> Vec<(NodeId, u64)> {
-    let crashes = world.trace().events.iter().filter(|event| event.kind == EventKind::Crash);
+    let crashes = world.account().faults().map(|(_, event)| event).filter(|event| event.kind == EventKind::Crash);
     let was_leader = |node, at| {
         world
             .leaderships()
@@ -182,18 +181,6 @@ pub fn leader_crashes(world: &World) -> Vec<(NodeId, u64)> {
             .any(|leadership| leadership.node == node && leadership.from < at && leadership.to == Some(at))
     };
     crashes.map(|event| (event.node, event.at)).filter(|(node, at)| was_leader(*node, *at)).collect()
-}
-
-/// Returns the time of the first commit at or after `from`, µs.
-fn first_commit(world: &World, from: u64) -> Option<u64> {
-    commit_times(world).find(|at| *at >= from)
-}
-
-/// Returns the times of all commits, µs.
-fn commit_times(world: &World) -> impl Iterator<Item = u64> {
-    let trace = world.trace();
-    let commits = trace.milestones.iter().filter(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. }));
-    commits.filter_map(|milestone| Some(trace.events.get(milestone.event as usize)?.at))
 }
 
 fn format_tenths(tenths: u64) -> String {

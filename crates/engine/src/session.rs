@@ -17,7 +17,7 @@ use crate::evaluation::{self, Evaluation};
 use consensus_checker::checker::adversary::FlpAdversary;
 use consensus_protocols::protocol::{NodeId, SettingsError};
 use consensus_simulation::diagnosis::stall::StallWatch;
-use consensus_simulation::diagnosis::{Diagnosis, diagnose};
+use consensus_simulation::diagnosis::{self, Diagnosis, diagnose};
 use consensus_simulation::properties::Property;
 use consensus_simulation::report::{Report, describe};
 use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb};
@@ -277,8 +277,7 @@ impl Session {
 
     /// Returns the status of the properties at the cursor.
     pub fn properties(&self) -> Vec<Property> {
-        let diagnosis = self.diagnosis();
-        self.world().properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()))
+        diagnosis::properties(self.world())
     }
 
     /// Returns the report at the cursor.

@@ -3,14 +3,12 @@
 //! Playback starts ("opens") shortly before that moment. Until it has passed, the headline above the nodes shows the
 //! author's hint on what to watch.
 //!
-//! The hint is the scenario's `watch` text. A headline has a `title`, and below it a `lead`: an emphasised sentence
-//! followed by ordinary text.
+//! The hint is the scenario's `watch` text.
 
-use crate::headline::Headline;
 use crate::headline::words::SOON_BROKEN;
+use crate::headline::{Headline, Suggestion};
 use consensus_engine::session::Session;
 use consensus_simulation::scenario::{Scenario, Scheduler};
-use consensus_views::claims::{Claim, LogClaim};
 use consensus_views::state::origin;
 
 /// The time from the opening of a scenario until its key moment has passed, µs.
@@ -62,25 +60,17 @@ pub fn introduce(headline: &mut Headline, session: &Session, show_hint: bool) {
     if scenario.title.is_empty() || headline.broken.is_some() || !session.interventions().is_empty() {
         return;
     }
-    let generated_title = std::mem::replace(&mut headline.title, scenario.title.clone());
     if show_hint {
-        let (first, rest) = first_sentence(&scenario.watch);
-        headline.lead = if scenario.watch.is_empty() {
-            (String::new(), SOON_BROKEN.to_owned())
-        } else {
-            (first.to_owned(), rest.to_owned())
-        };
-        headline.announcement.clone_from(&scenario.title);
+        let (title, detail) =
+            if scenario.watch.is_empty() { ("", SOON_BROKEN) } else { first_sentence(&scenario.watch) };
+        headline.set_first_line(title, detail);
+        headline.status.clear();
         // Do not suggest a crash: the script injects its own faults.
-        if !scenario.script.is_empty() && headline.suggestion.as_ref().is_some_and(|suggestion| suggestion.crashes()) {
-            headline.suggestion = None;
-            headline.second = None;
+        if !scenario.script.is_empty() && headline.suggestions.first().is_some_and(Suggestion::crashes) {
+            headline.suggestions.clear();
         }
-    } else if !matches!(headline.summary.title[..], [Claim::Log(LogClaim::Opening(_))]) {
-        // Move the generated title down into the emphasised start of the text.
-        let (emphasis, body) = std::mem::take(&mut headline.lead);
-        headline.lead = (generated_title, format!("{emphasis} {body}").trim().to_owned());
     }
+    headline.set_heading(&scenario.title);
 }
 
 /// Splits a text into its first sentence and the rest.

@@ -6,6 +6,7 @@ use crate::timeline::clock::Clock;
 use crate::timeline::curve;
 use crate::timeline::status::PlaybackStatus;
 use consensus_engine::session::Session;
+use consensus_narration::beats::latest::LatestBeats;
 use consensus_narration::details::Details;
 use consensus_narration::details::messages::Messages;
 use consensus_narration::details::node::{NodeDetail, WorldBefore};
@@ -13,13 +14,11 @@ use consensus_narration::details::properties::Properties;
 use consensus_narration::headline::Headline;
 use consensus_narration::{events, moment};
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::diagnosis::Diagnosis;
 use consensus_views::perspective::{KnownWorlds, Perspective};
 use consensus_views::protocols::logs::{Logs, LogsBuilder};
 use consensus_views::protocols::past::Past;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::cluster::Cluster;
-use consensus_views::state::origin::is_javascript;
 use consensus_views::state::violation::BrokenGuarantee;
 use std::rc::Rc;
 
@@ -45,8 +44,8 @@ pub struct ViewCache {
     pub(crate) before: WorldBefore,
     /// The search state of the event list.
     pub(crate) search: events::Search,
-    /// The progress curve.
-    pub(crate) story: curve::StoryCache,
+    /// The beats of the first line of the headline.
+    pub(crate) latest: LatestBeats,
     /// The history of the nodes' variables, for visualising single-value consensus.
     pub past: Past,
 }
@@ -102,11 +101,8 @@ impl View {
         let displayed_time = status.shown;
         cache.past.follow(session);
 
-        // A single node cannot know about stalls or violations, and a user-written protocol cannot be diagnosed.
+        // A single node cannot know about stalls or violations.
         let is_global = options.perspective.is_none();
-        let can_diagnose = is_global && !is_javascript(world.scenario().protocol);
-        let diagnosis = if can_diagnose { session.diagnosis() } else { None };
-        let diagnosis = diagnosis.as_ref();
         let violation = if is_global { BrokenGuarantee::of(world) } else { None };
 
         let perspective = Perspective::of(session, options.perspective, &mut cache.known);
@@ -115,15 +111,17 @@ impl View {
         let logs = builder.build(builder.fitted_columns(options.columns, &[]));
         let picture = Picture::of(&perspective, &cluster, &cache.past, options.columns);
 
-        let mut headline =
-            Headline::of(session, &perspective, &cluster, &logs, &picture, diagnosis, violation.as_ref());
+        let mut headline = match options.perspective {
+            Some(viewer) => Headline::of_perspective(&perspective, &cluster, viewer),
+            None => Headline::of(session, displayed_time, &picture, violation.as_ref(), &mut cache.latest),
+        };
         if is_global {
             // A titled scenario supplies the headline, with its author's hint around the moment that it demonstrates.
             let show_hint = may_show_hint && moment::lasts(session, displayed_time);
             moment::introduce(&mut headline, session, show_hint);
         }
 
-        let mut progress_chart = curve::ProgressChart::of(session, status, diagnosis, &mut cache.story);
+        let mut progress_chart = curve::ProgressChart::of(session, status);
         if let Some(viewer) = options.perspective {
             progress_chart.restrict_to(viewer);
         }
@@ -145,21 +143,15 @@ impl View {
             held: Vec::new(),
             held_after: 0,
         };
-        view.fill_open_panel(session, options, diagnosis, cache);
+        view.fill_open_panel(session, options, cache);
         view
     }
 
     /// Computes the contents of the open detail panel. Closed panels stay empty, to save time.
-    fn fill_open_panel(
-        &mut self,
-        session: &Session,
-        options: ViewOptions,
-        diagnosis: Option<&Diagnosis>,
-        cache: &mut ViewCache,
-    ) {
+    fn fill_open_panel(&mut self, session: &Session, options: ViewOptions, cache: &mut ViewCache) {
         let world = session.world();
         match options.details {
-            Some(Details::Properties) => self.properties = Rc::new(Properties::of(session, diagnosis)),
+            Some(Details::Properties) => self.properties = Rc::new(Properties::of(session)),
             Some(Details::Events) => self.log = Rc::new(events::Log::of(session, options.top, &cache.search)),
             Some(Details::Node(id)) => self.node = Some(Rc::new(NodeDetail::of(session, id, &mut cache.before))),
             Some(Details::Messages) => self.messages = Rc::new(Messages::of(world, self.clock.now)),

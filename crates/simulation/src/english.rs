@@ -1,5 +1,10 @@
 //! Helpers for generating English text: lists, spelled-out numbers, plurals and capitalisation.
 
+use consensus_protocols::protocol::{NodeId, NodeSet};
+
+/// This many consecutive nodes or more are abbreviated as a range.
+const MIN_RANGE_LEN: usize = 6;
+
 /// Joins items as in "n0, n1 and n3".
 pub fn and(items: impl IntoIterator<Item = impl ToString>) -> String {
     join(items.into_iter().map(|item| item.to_string()).collect(), "and")
@@ -63,4 +68,37 @@ pub fn capitalized(text: &str) -> String {
 pub fn percent(ppm: u32) -> String {
     let with_all_decimals = format!("{}.{:04}", ppm / 10_000, ppm % 10_000);
     format!("{} %", with_all_decimals.trim_end_matches('0').trim_end_matches('.'))
+}
+
+/// Formats a set of nodes for a sentence: "n0, n1 and n2", or "n0 to n5 and n7".
+pub fn nodes(nodes: NodeSet) -> String {
+    let mut names: Vec<String> = Vec::new();
+    let nodes: Vec<NodeId> = nodes.iter().collect();
+    for consecutive in nodes.chunk_by(|node, next| node.index() + 1 == next.index()) {
+        match consecutive {
+            [first, .., last] if consecutive.len() >= MIN_RANGE_LEN => names.push(format!("{first} to {last}")),
+            _ => names.extend(consecutive.iter().map(NodeId::to_string)),
+        }
+    }
+    if names.is_empty() { "no node".to_owned() } else { and(names) }
+}
+
+/// Returns "is" for one node, and "are" for several.
+pub fn are(nodes: NodeSet) -> &'static str {
+    form(nodes.len(), "is", "are")
+}
+
+/// Returns "has" for one node, and "have" for several.
+pub fn have(nodes: NodeSet) -> &'static str {
+    form(nodes.len(), "has", "have")
+}
+
+/// Formats a number with thousands separators, as in "8,391".
+pub fn thousands(n: usize) -> String {
+    if n < 1000 { n.to_string() } else { format!("{},{:03}", thousands(n / 1000), n % 1000) }
+}
+
+/// Formats microseconds as in "850 ms" or "4.2 s", rounding down.
+pub fn duration(us: u64) -> String {
+    if us < 1_000_000 { format!("{} ms", us / 1000) } else { format!("{}.{} s", us / 1_000_000, us / 100_000 % 10) }
 }

@@ -5,7 +5,7 @@
 //! 1. [`scenario`] reads a file or a link that names a protocol, a network and a script of faults.
 //! 2. [`simulation::World::step`] executes one event.
 //! 3. [`properties`] checks safety and liveness while the run goes on.
-//! 4. [`diagnosis`] explains a stall, and [`report`] summarises a run.
+//! 4. [`account`] says what has happened, [`diagnosis`] why a run stalls, and [`report`] summarises it.
 //!
 //! This crate is internal and can change in any release. Programs use `consensus-engine`.
 
@@ -14,6 +14,7 @@
 // One recording must give one trace on every machine.
 #![deny(clippy::float_arithmetic)]
 
+pub mod account;
 pub mod catalogue;
 pub mod diagnosis;
 pub mod english;

@@ -103,12 +103,6 @@ impl FaultSchedule {
         FaultSchedule::of(&world.after_faults(MAX_BINDING_EVENTS))
     }
 
-    /// Keeps only the steps for whose time and verb `keep` returns `true`.
-    pub(crate) fn retain(&mut self, keep: impl Fn(u64, &Verb) -> bool) {
-        self.source.script.retain(|step| keep(step.at_us.unwrap_or(0), &step.verb));
-        self.roles.steps.retain(|role| keep(role.at_us, &role.verb));
-    }
-
     pub(crate) fn roles(&self) -> &FaultRoles {
         &self.roles
     }

@@ -18,7 +18,7 @@ pub use final_state::{FaultReport, MessageReport, TimerReport};
 pub use history::history;
 pub use streamed::StreamedReport;
 
-use crate::diagnosis::{diagnose, stall};
+use crate::diagnosis::{self, stall::Stall};
 use crate::properties::{Property, Status};
 use crate::scenario::{ENGINE, Scenario, json};
 use crate::simulation::{MessageCounts, World};
@@ -169,7 +169,7 @@ pub struct AssumptionReport {
 pub struct StallReport {
     /// The cause in two or three words.
     pub cause: &'static str,
-    /// The reason, in one sentence.
+    /// The outage, the faults, and the proof or the experiments.
     pub why: String,
     /// The nodes that are part of the cause.
     pub nodes: Vec<u8>,
@@ -183,9 +183,7 @@ impl Report {
 
     /// Returns the report with at most `max_len` elements in each list that grows with the run.
     fn truncated(world: &World, max_len: usize) -> Report {
-        let diagnosis = diagnose(world);
-        let stall_reason = diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why());
-        let properties = world.properties(stall_reason).into_iter().map(property_report);
+        let properties = diagnosis::properties(world).into_iter().map(property_report);
         let kinds = world.scenario().protocol.message_kinds().iter();
 
         Report {
@@ -215,9 +213,9 @@ impl Report {
             },
             properties: properties.collect(),
             assumptions: assumptions(world),
-            stalled: stall::reported(world, diagnosis).map(|diagnosis| StallReport {
-                cause: diagnosis.cause,
-                why: diagnosis.why,
+            stalled: Stall::serious(world).map(|Stall { diagnosis, .. }| StallReport {
+                cause: diagnosis.cause.name(),
+                why: diagnosis.why(world),
                 nodes: diagnosis.nodes.iter().map(|node| node.0).collect(),
             }),
             trace_hash: format!("{:016x}", world.trace().hash()),

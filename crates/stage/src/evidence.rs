@@ -202,7 +202,7 @@ impl Evidence {
     /// Adds the remaining time of each lease, and any unusual clock rate or offset.
     fn add_leases_and_clocks(&mut self, world: &World, displayed_time: u64) {
         let default_drift = default_network(Model::PartiallySynchronous).drift_ppm;
-        let skews = run::faults(world).filter(|(_, fault)| fault.kind == EventKind::Skew);
+        let skews = world.account().faults().filter(|(_, fault)| fault.kind == EventKind::Skew);
         let skewed_nodes: NodeSet = skews.map(|(_, fault)| fault.node).collect();
         let now = displayed_time.max(world.now());
         for node in world.up().iter() {

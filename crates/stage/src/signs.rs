@@ -30,7 +30,8 @@ pub enum Glyph {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sign {
     pub glyph: Glyph,
-    /// The name of the first command that the message carries, ignoring no-ops.
+    /// The name of the first command that the message carries, ignoring no-ops. A vote or a promise that reports
+    /// several entries has their number instead.
     pub name: Option<Rc<str>>,
     /// The colour of that command.
     pub colour: Option<u8>,
@@ -65,7 +66,7 @@ impl Sign {
     }
 
     /// Returns the sign for the contents of a message.
-    pub(crate) fn of(contents: &Contents, names: &Names<'_>) -> Sign {
+    pub fn of(contents: &Contents, names: &Names<'_>) -> Sign {
         let glyph = match contents.purpose {
             Purpose::Store | Purpose::CatchUp if !contents.commands.is_empty() => Glyph::Command,
             Purpose::AskToLead => Glyph::Ask,
@@ -75,6 +76,10 @@ impl Sign {
             Purpose::Confirm => Glyph::Commit,
             Purpose::Store | Purpose::CatchUp | Purpose::Alive => Glyph::Plain,
         };
+        let more = contents.commands.len().saturating_sub(1);
+        if glyph == Glyph::Yes && more > 0 {
+            return Sign { name: Some(format!("{} entries", more + 1).into()), more, ..Sign::bare(glyph) };
+        }
         let first_command = contents.commands.iter().find(|(_, command)| !command.is_noop());
         let (name, colour) = first_command.map(|(_, command)| names.of(*command)).unzip();
         Sign {
@@ -82,7 +87,7 @@ impl Sign {
             name,
             colour: colour.flatten(),
             committed: first_command.is_some_and(|(index, _)| (1..=contents.confirmed).contains(index)),
-            more: contents.commands.len().saturating_sub(1),
+            more,
             vote: None,
         }
     }

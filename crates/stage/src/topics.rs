@@ -1,10 +1,10 @@
-//! Says which [`Topic`]s a text is about. Generated text has them from its claims, and a lesson can declare them. Only
+//! Says which [`Topic`]s a text is about. Generated text has them from its values, and a lesson can declare them. Only
 //! for other text by an author are they guessed, from English words.
 
 use consensus_narration::beats::{Beat, BeatClaim};
 use consensus_narration::headline::Headline;
 use consensus_protocols::erased::AnyProtocol;
-use consensus_views::claims::{Claim, LogClaim, NetworkClaim, NodeClaim, Verdict};
+use consensus_simulation::account::{Fault, Observation, Rule, Sentence};
 
 /// A group of labels that the stage shows only while they matter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,9 +91,10 @@ impl Topics {
         Topics(self.0 & !(1 << topic as u32))
     }
 
-    /// Returns the topics of the claims that a headline makes.
+    /// Returns the topics of a headline's status.
     pub fn of_headline(headline: &Headline) -> Topics {
-        headline.summary.claims().flat_map(of_claim).copied().collect()
+        let of_violation = headline.broken.map_or(&[][..], |_| &[Topic::NodeTerms, Topic::Leases, Topic::Chosen]);
+        headline.sentences().flat_map(of_sentence).chain(of_violation).copied().collect()
     }
 
     /// Returns the topics of a beat, apart from those that every beat has.
@@ -144,36 +145,18 @@ impl Topics {
     }
 }
 
-fn of_claim(claim: &Claim) -> &'static [Topic] {
-    const QUORUM: &[Topic] = &[Topic::Votes, Topic::Quorums];
-    match claim {
-        Claim::Log(claim) => match claim {
-            LogClaim::Outdated { .. } | LogClaim::Challenger { .. } | LogClaim::SteppedDown { .. } => {
-                &[Topic::NodeTerms]
-            }
-            LogClaim::EarlierEpoch { .. } => &[Topic::NodeTerms, Topic::EntryTerms],
-            LogClaim::OnlyQuorum(_) | LogClaim::Reaches { .. } | LogClaim::SideRule(_) => QUORUM,
-            LogClaim::CommitRule(_) | LogClaim::ElectionRule(..) => QUORUM,
-            LogClaim::TimeoutRule => &[Topic::Timers],
-            LogClaim::Waiting { .. } => &[Topic::Waits],
-            LogClaim::Unlogged { .. } => &[Topic::Chosen],
-            _ => &[],
-        },
-        Claim::Nodes(NodeClaim::NoQuorum | NodeClaim::TooFew { .. } | NodeClaim::Spare(_)) => QUORUM,
-        Claim::Network(claim) => match claim {
-            NetworkClaim::Bounded { .. } | NetworkClaim::Faultless => &[],
-            NetworkClaim::Stabilized { .. } | NetworkClaim::Since { .. } => &[Topic::Gst],
-            NetworkClaim::TakenForDead { .. } | NetworkClaim::LateElections { .. } => {
-                &[Topic::Timers, Topic::LateMessages]
-            }
-            NetworkClaim::GaveUp { .. } => &[Topic::Timers, Topic::Quorums],
-            NetworkClaim::Strategy => &[Topic::LateMessages, Topic::NodeTerms],
-            _ => &[Topic::LateMessages],
-        },
-        Claim::Paxos(_) | Claim::Decision(_) | Claim::Rounds(_) => QUORUM,
-        Claim::Verdict(Verdict::Violated(_) | Verdict::OutsideModel(_)) => {
-            &[Topic::NodeTerms, Topic::Leases, Topic::Chosen]
-        }
+fn of_sentence(sentence: &Sentence) -> &'static [Topic] {
+    use Observation::{Adopted, AwaitsQuorum, Chosen, Decided, Epochs, NoLeader, Undecided};
+    match sentence {
+        Sentence::Observation(Epochs(_)) => &[Topic::NodeTerms],
+        Sentence::Rule(Rule::OlderEntry { .. }) => &[Topic::NodeTerms, Topic::EntryTerms],
+        Sentence::Rule(Rule::Commit { .. } | Rule::NoQuorum { .. } | Rule::Isolated { .. })
+        | Sentence::Fault(Fault::Partition(_))
+        | Sentence::Observation(
+            NoLeader | AwaitsQuorum { .. } | Undecided | Decided { .. } | Chosen { .. } | Adopted { .. },
+        ) => &[Topic::Votes, Topic::Quorums],
+        Sentence::Fault(Fault::Unstable | Fault::Late(_) | Fault::Adversary) => &[Topic::LateMessages],
+        Sentence::Rule(Rule::OutsideModel(_)) => &[Topic::NodeTerms, Topic::Leases, Topic::Chosen],
         _ => &[],
     }
 }

@@ -45,10 +45,14 @@ impl<'a> Assignment<'a> {
     }
 }
 
+/// Returns whether `name` can be the name of a variable.
+pub fn is_variable(name: &str) -> bool {
+    name.starts_with(char::is_alphabetic) && name.chars().all(char::is_alphanumeric)
+}
+
 /// Splits `text` into a variable name, the operator after it, and the rest.
 fn split(text: &str) -> Option<(&str, char, &str)> {
     let offset = text.find(['=', '+', '-', '*'])?;
     let name = text[..offset].trim();
-    let is_name = name.starts_with(char::is_alphabetic) && name.chars().all(char::is_alphanumeric);
-    is_name.then(|| (name, char::from(text.as_bytes()[offset]), &text[offset + 1..]))
+    is_variable(name).then(|| (name, char::from(text.as_bytes()[offset]), &text[offset + 1..]))
 }

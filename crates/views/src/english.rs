@@ -1,7 +1,7 @@
 //! Formats numbers, durations, node names and lists for use in English sentences.
 
-use consensus_protocols::protocol::NodeSet;
 use consensus_simulation::english;
+pub use consensus_simulation::english::{are, have, nodes, thousands};
 
 /// The name shown for a log entry that has no command.
 pub const NO_OP: &str = "no-op";
@@ -21,19 +21,9 @@ pub fn number(n: usize) -> String {
     if n == 0 { "none".to_owned() } else { english::number(n) }
 }
 
-/// Formats a number with thousands separators, as in "8,391".
-pub fn thousands(n: usize) -> String {
-    if n < 1000 { n.to_string() } else { format!("{},{:03}", thousands(n / 1000), n % 1000) }
-}
-
 /// Formats a number with its noun, as in "one command" or "three commands".
 pub fn count(n: usize, singular: &str, plural: &str) -> String {
     format!("{} {}", number(n), english::form(n, singular, plural))
-}
-
-/// Lists nodes by name, as in "n0, n1 and n3".
-pub fn nodes(nodes: NodeSet) -> String {
-    consensus_simulation::diagnosis::names(nodes)
 }
 
 /// Capitalises the first character, unless the text starts with a node name such as "n0".
@@ -57,16 +47,6 @@ pub fn quoted(name: String) -> String {
 pub fn lower(text: &str) -> String {
     let mut chars = text.chars();
     chars.next().map_or_else(String::new, |first| format!("{}{}", first.to_ascii_lowercase(), chars.as_str()))
-}
-
-/// Returns "is" for one node, and "are" for several.
-pub fn are(nodes: NodeSet) -> &'static str {
-    if nodes.len() == 1 { "is" } else { "are" }
-}
-
-/// Returns "has" for one node, and "have" for several.
-pub fn have(nodes: NodeSet) -> &'static str {
-    if nodes.len() == 1 { "has" } else { "have" }
 }
 
 /// Joins items as in "red, green and blue".

@@ -2,12 +2,9 @@
 
 use crate::english::{lower, nodes};
 use crate::message_actions;
-use consensus_protocols::protocol::known_settings::PRE_VOTE;
-use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue, growing_timeouts};
-use consensus_protocols::protocols::flooding;
-use consensus_simulation::diagnosis::{Diagnosis, stall};
+use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::account::Change;
 use consensus_simulation::scenario::{Action, Model, Pattern, Scenario, Verb};
-use consensus_simulation::simulation::World;
 
 /// The button that ends all partitions.
 pub const HEAL: &str = "Heal the network";
@@ -22,21 +19,6 @@ pub fn crash_the(role: &str) -> String {
 /// Returns the label for restarting the `crashed` nodes.
 pub fn restart(crashed: NodeSet) -> String {
     format!("Restart {}", nodes(crashed))
-}
-
-/// Returns one label for all steps of a stall's remedy, or an empty string if the diagnosis has no remedy.
-pub fn change(diagnosis: &Diagnosis) -> String {
-    let actions = remedy_actions(diagnosis);
-    match diagnosis.restart_with {
-        Some(setting) if actions.is_empty() => replay(&[setting]).to_owned(),
-        _ => repair(&actions, verb),
-    }
-}
-
-/// Returns the interventions of a stall's remedy.
-pub fn remedy_actions(diagnosis: &Diagnosis) -> Vec<Action> {
-    let steps = diagnosis.change.iter().cloned().map(Action::Step);
-    steps.chain(diagnosis.release.iter().map(|&id| Action::ReleaseMessage { id })).collect()
 }
 
 /// Returns one label for the interventions that end a stall. `verb` labels a single step.
@@ -67,23 +49,16 @@ pub fn repair(actions: &[Action], verb: impl Fn(&Verb) -> String) -> String {
 /// The label for releasing a held message.
 const RELEASE: &str = "Release it";
 
-/// Returns the label for the replay of a stalled run, given the settings that it changes.
-pub fn replay(settings: &[(&str, SettingValue)]) -> &'static str {
-    match settings {
-        [] => "Replay without loss",
-        [growing_timeouts::ENABLED] => "Let timeouts grow",
-        [(name, _)] if *name == flooding::ROUND_MS.name => "Replay with shorter rounds",
-        [(PRE_VOTE, _)] => "Replay with pre-vote",
-        _ => "Replay with longer timeouts",
+/// Returns the label for the replay of a stalled run with `changes`.
+pub fn replay(changes: &[Change]) -> &'static str {
+    match changes {
+        [Change::EndLoss] => "Replay without loss",
+        [Change::GrowingTimeouts] => "Let timeouts grow",
+        [Change::ShorterRounds(_)] => "Replay with shorter rounds",
+        [Change::RandomTimeouts(_)] => "Replay with random timeouts",
+        [Change::LongerTimeouts(_)] => "Replay with longer timeouts",
+        _ => "Replay with these faults repaired",
     }
-}
-
-/// Works like [`replay`], but recognises timeouts that only become random.
-pub fn replay_in(world: &World, settings: &[(&'static str, SettingValue)]) -> &'static str {
-    if stall::varied_timeouts(world).is_some_and(|varied| varied == settings) {
-        return "Replay with random timeouts";
-    }
-    replay(settings)
 }
 
 /// Returns the label for a step in `scenario`. The asynchronous model has no GST, so nothing there is called stable.

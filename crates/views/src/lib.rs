@@ -10,7 +10,6 @@
 
 pub mod assignment;
 pub mod blame;
-pub mod claims;
 pub mod colour;
 pub mod english;
 pub mod geometry;

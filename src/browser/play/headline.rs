@@ -4,10 +4,9 @@
 mod lead;
 
 use super::actions::byzantine::set_twin_audience;
-use super::actions::changes::replay;
 use super::actions::layout::{select_tool, set_details};
 use super::actions::run::{follow_suggestion, perform};
-use super::actions::screens::{link_of, resume_playback};
+use super::actions::screens::link_of;
 use super::controls::{self, byzantine};
 use super::run::{Run, use_run};
 use crate::browser::navigation::actions::open_overlay;
@@ -17,17 +16,16 @@ use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom::ignore_double_click;
 use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::notice::notice_line;
-use crate::browser::widgets::symbols::value;
 use crate::route::Layout;
 use consensus_narration::details::Details;
-use consensus_narration::headline::{Fact, Headline as Model, Suggestion, Try};
+use consensus_narration::headline::{Headline as Model, Suggestion, Try};
 use consensus_presentation::controls::Controls;
 use consensus_presentation::controls::words::{ADD_FAULT, make_honest};
-use consensus_presentation::player::changes::{StallReplay, begin_stall_replay, stall_replays};
+use consensus_presentation::player::take_over;
 use consensus_simulation::scenario::{Action as RunAction, Verb};
 use consensus_teaching::learning;
 use consensus_views::labels::act as words;
-use consensus_views::{english, network};
+use consensus_views::network;
 use lead::Lead;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -64,8 +62,6 @@ pub(crate) struct HeadlineProps {
 
     /// Whether delivery is manual and messages are waiting.
     pub by_hand: bool,
-    /// Whether the explanation is shown in full, without a button that opens its rest.
-    pub shows_whole_text: bool,
     /// Whether the text must fit into the space that it is given, so that the picture below it stays in place.
     pub has_fixed_height: bool,
     /// Whether the Details switch is on.
@@ -101,14 +97,13 @@ pub(crate) fn delivery_buttons(cx: &AppContext, run: &Run, by_hand: bool) -> Htm
 /// Renders the title, the explanation, the command input and the buttons.
 #[component]
 pub(crate) fn Headline(props: &HeadlineProps) -> Html {
-    let HeadlineProps { headline, children, notice, embed, by_hand, shows_whole_text, is_detailed, field, .. } = props;
+    let HeadlineProps { headline, children, notice, embed, by_hand, is_detailed, field, .. } = props;
     let cx = use_app_context();
     let run = use_run();
     let controls = &Controls::of(run.world(), &run.view.headline);
     let has_violation = headline.broken.is_some();
     let is_played_by_hand = run.is_story() && !has_violation && !props.has_captions;
     let has_suggestions = props.suggests_actions && !is_played_by_hand;
-    let suggestions = if has_suggestions { suggestion_buttons(&cx, &run, controls) } else { Vec::new() };
     let byzantine_tool = byzantine_tool(&cx, &run);
     // An embed links to its run in the full page. The link is not updated during playback.
     let paused_hash = (!run.view.clock.playing).then(|| run.view.hash.clone());
@@ -122,17 +117,20 @@ pub(crate) fn Headline(props: &HeadlineProps) -> Html {
     let offers_byzantine_tool = !has_violation || !controls.byzantine.is_empty();
     html! {
         <section class={classes!("headline", props.has_captions.then_some("captioned"))} aria-label={words::LABEL}>
-            <h1 lang={title_lang}><Explained text={headline.title.clone()} /></h1>
-            <Lead headline={headline.clone()} lang={lead_lang} shows_whole_text={*shows_whole_text}
+            <h1 lang={title_lang}><Explained text={headline.top_line().to_owned()} /></h1>
+            <Lead headline={headline.clone()} lang={lead_lang}
                 has_fixed_height={props.has_fixed_height} />
-            if !headline.facts.is_empty() {
-                <ul class="large-facts">{ for headline.facts.iter().map(fact) }</ul>
-            }
             { field.clone() }
             <div class="try">
-                <>{ for suggestions }</>
+                if has_suggestions {
+                    { suggestion_buttons(&cx, &controls.suggestions) }
+                }
                 if is_played_by_hand {
                     { controls::take_over::buttons(&cx, &run) }
+                    // The timer that is due next.
+                    if let Some(timer) = headline.suggestions.first().filter(|_| !take_over::offers_blank(&run)) {
+                        { suggestion_button(&cx, timer, SuggestionSlot { id: "next-timer", class: "button second" }) }
+                    }
                 } else {
                     { deliver_all_button(&cx, &run, *by_hand) }
                 }
@@ -167,39 +165,21 @@ pub(crate) fn Headline(props: &HeadlineProps) -> Html {
     }
 }
 
-/// Renders the suggestions. The replays that end a stall take the place of all but the first repair.
-fn suggestion_buttons(cx: &AppContext, run: &Run, controls: &Controls) -> Vec<Html> {
-    let replays = stall_replays(run);
-    let mut suggestions: Vec<&Suggestion> = controls.suggestions.iter().collect();
-    if !replays.is_empty() {
-        suggestions.retain(|suggestion| matches!(suggestion.what, Try::Act(_)));
-        suggestions.truncate(1);
-    }
-    let mut slots = SUGGESTION_SLOTS.into_iter();
-    let mut buttons: Vec<Html> = suggestions
-        .into_iter()
-        .zip(&mut slots)
-        .map(|(suggestion, slot)| suggestion_button(cx, suggestion, slot))
-        .collect();
-    buttons.extend(replays.into_iter().zip(slots).map(|(offer, slot)| replay_button(cx, offer, slot)));
-    buttons
-}
-
-fn replay_button(cx: &AppContext, offer: StallReplay, SuggestionSlot { id, class }: SuggestionSlot) -> Html {
-    let cx = cx.clone();
-    let label = offer.label;
-    let onclick = ignore_double_click(move || {
-        replay(&cx, |player| begin_stall_replay(player, &offer));
-        resume_playback(&cx);
-    });
-    html! { <button type="button" class={classes!(class, "replays")} {id} key={label} {onclick}>{ label }</button> }
+fn suggestion_buttons(cx: &AppContext, suggestions: &[Suggestion]) -> Html {
+    suggestions.iter().zip(SUGGESTION_SLOTS).map(|(suggestion, slot)| suggestion_button(cx, suggestion, slot)).collect()
 }
 
 fn suggestion_button(cx: &AppContext, suggestion: &Suggestion, SuggestionSlot { id, class }: SuggestionSlot) -> Html {
     let leaves_run = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
     // The loader uses this class to allow the click before all of the WebAssembly has been downloaded.
     let intervenes = matches!(suggestion.what, Try::Act(_));
-    let class = classes!(class, leaves_run.then_some("leaves-run"), intervenes.then_some("intervenes"));
+    let replays = matches!(suggestion.what, Try::Replay(_));
+    let class = classes!(
+        class,
+        leaves_run.then_some("leaves-run"),
+        intervenes.then_some("intervenes"),
+        replays.then_some("replays")
+    );
     let (cx, action) = (cx.clone(), suggestion.what.clone());
     html! {
         // The key replaces the button, so that the focus does not stay on one that now does something else.
@@ -281,15 +261,5 @@ fn required_verb(tool: Tool) -> &'static str {
         Tool::Pause => "pause",
         Tool::Isolate => "partition",
         Tool::Pick => "propose",
-    }
-}
-
-/// Renders a key number or a list of values in large type, with a caption.
-fn fact(fact: &Fact) -> Html {
-    match fact {
-        Fact::Number(number, caption) => html! { <li><b>{ english::thousands(*number) }</b>{ *caption }</li> },
-        Fact::Values(values, caption) => {
-            html! { <li><span>{ for values.iter().map(|label| value(label, "confirmed")) }</span>{ *caption }</li> }
-        }
     }
 }

@@ -198,7 +198,7 @@ pub(super) fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeade
         <>
             { beats::trail(run) }
             <headline::Headline {headline} {has_captions} notice={state.notice.clone()}
-                shows_whole_text={state.layout.is_detailed || state.lecture_mode} {embed} {by_hand} {field}
+                {embed} {by_hand} {field}
                 is_detailed={state.layout.is_detailed} {suggests_actions} {has_fixed_height}>
                 if let Some(label) = return_label(state, run) {
                     <button type="button" class="link" id="back-to-item" onclick={cx.on(return_to_item)}>

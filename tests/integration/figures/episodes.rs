@@ -50,7 +50,11 @@ fn a_crashed_leader_gives_one_election_or_view_change() {
 
 #[test]
 fn a_stall_is_shown() {
-    assert_shows(&crash("lamport", 3, 2, 672.474, 906), &["Ack", "stalled", "The run stalls."], &["Acknowledgements"]);
+    assert_shows(
+        &crash("lamport", 3, 2, 672.474, 906),
+        &["Ack", "stalled", "At the end of the run: n2 is down."],
+        &["Acknowledgements"],
+    );
 }
 
 #[test]

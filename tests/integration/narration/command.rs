@@ -82,10 +82,7 @@ fn states(player: &Player) -> Vec<String> {
 /// Performs the suggested action whose label starts with `label`.
 fn follow(player: &mut Player, label: &str) {
     let headline = player.view().headline;
-    let offer = [&headline.suggestion, &headline.second]
-        .into_iter()
-        .flatten()
-        .find(|suggestion| suggestion.label.starts_with(label));
+    let offer = headline.suggestions.iter().find(|suggestion| suggestion.label.starts_with(label));
     let protocol = player.session().scenario().protocol.id;
     let actions = match &offer.unwrap_or_else(|| panic!("{protocol}: the headline does not offer “{label}”")).what {
         Try::Act(actions) => actions,
@@ -294,19 +291,19 @@ fn every_command_is_followed_and_a_late_write_stops_the_run() {
         player.act(Action::Step(Verb::Propose { node: old_leader, value: "x = 1".to_owned() }));
         player.run_to(player.shown() + 10_000);
         send(&mut player, "x = 2");
-        send(&mut player, "read x");
+        send(&mut player, "get x");
         let fates = |player: &Player| {
             let fates = words::fates(&player.commands(), player.session().world());
             Vec::from_iter(fates.into_iter().map(|(name, fate)| format!("{name}: {fate}")))
         };
-        assert_eq!(fates(&player), ["x = 1: waiting", "x = 2: waiting", "read x: waiting"], "{id}");
+        assert_eq!(fates(&player), ["x = 1: waiting", "x = 2: waiting", "get x: waiting"], "{id}");
         player.act(Action::Step(Verb::Heal));
 
         // `play` also checks that the visitor stays on the stage.
         assert_eq!(play(&mut player).last().unwrap(), "“x = 1” took effect after “x = 2”.", "{id}");
         assert_eq!(
             fates(&player),
-            ["x = 1: sent again, committed after x = 2", "x = 2: committed", "read x: committed"]
+            ["x = 1: sent again, committed after x = 2", "x = 2: committed", "get x: committed"]
         );
         assert!(states(&player).iter().filter(|state| state.contains("x: 1")).count() >= 4, "{id}");
         player.run_to(player.shown() + 1_000_000);

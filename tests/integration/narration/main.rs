@@ -1,6 +1,7 @@
 //! Checks what the page says against the engine, on shipped and on random runs.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod account;
 mod algorithm;
 mod beats;
 mod claims;

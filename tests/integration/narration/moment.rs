@@ -15,7 +15,7 @@ fn session(stem: &str) -> Session {
 }
 
 fn title(session: &mut Session, displayed_time: u64) -> String {
-    headline(session, displayed_time).title
+    headline(session, displayed_time).top_line().to_owned()
 }
 
 fn headline(session: &mut Session, displayed_time: u64) -> Headline {
@@ -31,12 +31,12 @@ fn the_title_is_the_headline_until_the_run_is_changed() {
     let opens_at = scenario.opens_at_us.unwrap();
     let passed = opens_at + 500_000;
     let watch = first_sentence(&scenario.watch).0;
-    assert_eq!(headline(&mut session, opens_at).lead.0, watch);
+    assert_eq!(headline(&mut session, opens_at).title, watch);
     session.advance(passed);
-    assert_eq!(headline(&mut session, passed).lead.0, watch);
+    assert_eq!(headline(&mut session, passed).title, watch);
     let later = headline(&mut session, passed + 1);
-    assert_eq!((&later.title, &later.lead.0), (&scenario.title, &later.announcement));
-    assert_ne!(later.lead.0, watch);
+    assert_eq!(later.heading, scenario.title);
+    assert_ne!(later.title, watch);
     assert!(session.perform(Verb::Crash { node: NodeId(0) }));
     assert_ne!(title(&mut session, opens_at), scenario.title);
 }

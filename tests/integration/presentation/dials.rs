@@ -1,18 +1,19 @@
 //! Tests the dials of the Network panel, its chart, and the chart "How slow is too slow?".
 
 use consensus_engine::session::Session;
-use consensus_narration::headline::Try;
+use consensus_narration::headline::{Suggestion, Try};
 use consensus_presentation::network_panel::chart::TimingChart;
 use consensus_presentation::network_panel::sweep::{Outcome, Sweep};
 use consensus_presentation::network_panel::{Failover, Turn, Unavailable, chart_words};
 use consensus_presentation::player::{Player, changes, dials, end_drag, turn_dial};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel, growing_timeouts};
 use consensus_protocols::protocols::registry;
-use consensus_simulation::scenario::{Action, Lateness, Model, Verb, link};
+use consensus_simulation::scenario::{Action, Lateness, Model, Scenario, Verb, link};
 use consensus_simulation::simulation::MessageStatus;
 use consensus_views::network::Timing;
 use consensus_views::setup;
 use consensus_views::setup::Family;
+use std::sync::Arc;
 use test_support::players::{opening, player_of};
 
 pub(crate) fn drag(player: &mut Player, turns: &[Turn]) {
@@ -45,7 +46,7 @@ fn a_slow_network_stalls_the_log_and_longer_or_growing_timeouts_revive_it() {
         drag(&mut player, &[Turn::Delay(600)]);
         play(&mut player, 3);
         assert_eq!(play(&mut player, 10), 0);
-        let offers: Vec<_> = changes::stall_replays(&player).iter().map(|replay| replay.label).collect();
+        let offers: Vec<_> = stall_replays(&mut player).iter().map(|(label, _)| label.clone()).collect();
         assert_eq!(offers, ["Replay with longer timeouts", "Let timeouts grow"]);
         let chart = |player: &Player| TimingChart::of(player.session().world(), player.shown());
         let samples = chart(&player).samples;
@@ -214,10 +215,9 @@ fn a_suggested_setting_is_valid_and_enough_by_itself() {
         (scenario.network.min_us, scenario.network.delta_us) = (1_400_000, 1_500_000);
         let mut player = player_of(&scenario);
         play(&mut player, 10);
-        let suggestion = player.view().headline.suggestion.clone().expect(protocol.id);
-        let Try::RestartWith((name, value)) = suggestion.what else { panic!("{suggestion:?}") };
-        setup::set(&mut scenario, name, value);
-        assert!(play(&mut player_of(&scenario), 90) > 0, "{protocol:?}");
+        let suggestion = player.view().headline.suggestions.first().cloned().expect(protocol.id);
+        let Try::Replay(repaired) = suggestion.what else { panic!("{suggestion:?}") };
+        assert!(play(&mut player_of(&repaired), 90) > 0, "{protocol:?}");
     }
 }
 
@@ -276,23 +276,16 @@ fn the_chart_ignores_the_timeouts_of_crashed_nodes() {
     assert!(TimingChart::of(player.session().world(), player.shown()).timeouts.last().unwrap().max > 1_000_000);
 }
 
-#[test]
-fn the_headline_quotes_the_grown_timeout_that_the_chart_shows() {
-    let mut quotes = 0;
-    for id in ["raft", "multi-paxos", "zab", "vr", "pbft"] {
-        let scenario = setup::first_run(&setup::opening(), registry::find(id).unwrap());
-        let mut player = player_of(&setup::with_model(&scenario, Model::Synchronous));
-        drag(&mut player, &[Turn::Growth(true)]);
-        drag(&mut player, &[Turn::Delay(1200)]);
-        for _ in 0..25 {
-            play(&mut player, 1);
-            let (_, text) = player.view().headline.lead.clone();
-            let Some((_, quote)) = text.split_once("has grown to") else { continue };
-            let max_ms = TimingChart::of(player.session().world(), player.shown()).timeouts.last().unwrap().max / 1000;
-            let forms = [format!(" {max_ms} ms."), format!(" {} s.", max_ms as f64 / 1000.0)];
-            assert!(forms.iter().any(|form| quote.contains(form)), "{id}, {max_ms} ms: {text}");
-            quotes += 1;
-        }
-    }
-    assert!(quotes > 10, "{quotes}");
+/// Returns the replays that the headline offers for a stall, each with its label.
+pub(crate) fn stall_replays(player: &mut Player) -> Vec<(String, Arc<Scenario>)> {
+    let replay = |suggestion: &Suggestion| match &suggestion.what {
+        Try::Replay(scenario) => Some((suggestion.label.clone(), scenario.clone())),
+        _ => None,
+    };
+    player.view().headline.suggestions.iter().filter_map(replay).collect()
+}
+
+pub(crate) fn open_stall_replay(player: &mut Player, (_, scenario): &(String, Arc<Scenario>)) {
+    changes::begin_stall_replay(player, scenario).unwrap();
+    while changes::continue_replay(player) {}
 }

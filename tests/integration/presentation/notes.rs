@@ -113,7 +113,8 @@ fn each_figure_does_what_the_text_says() {
     }
     let mut paxos = figure("paxos");
     paxos.run_to(1_000_000);
-    assert!(paxos.view().headline.lead.0.starts_with("n1’s promise reported red, the value with the highest ballot"));
+    let text = paxos.view().headline.text();
+    assert!(text.contains("n2 wanted blue, but proposed red."), "{text}");
     let mut causal = figure("causal");
     causal.run_to(230_000);
     assert!(held_back::note(causal.session().world(), NodeId(2)).unwrap().starts_with("Holds back “4”"));
@@ -156,11 +157,11 @@ fn each_scripted_figure_stops_at_its_captions_and_shows_only_those() {
             let headline = player.view().headline;
             let shown = figure_headline(&player, &headline, Some("A heading"));
             assert_eq!(
-                (player.shown(), &shown.lead.1, &shown.suggestion),
-                (caption.at_us, &caption.text, &None),
+                (player.shown(), &shown.detail, shown.suggestions.first()),
+                (caption.at_us, &caption.text, None),
                 "{name}"
             );
-            assert_eq!(shown.lead.0, format!("{}/{}", index + 1, list.len()));
+            assert_eq!(shown.title, format!("{}/{}", index + 1, list.len()));
         }
         assert!(!player.next_stop() && player.previous_stop());
         assert_eq!(player.shown(), list[list.len() - 2].at_us, "{name}");
@@ -175,7 +176,7 @@ fn captions_give_way_when_the_reader_changes_the_run_and_return_with_the_origina
     let mut player = captioned("election");
     let original = player.session().recording();
     player.act(Action::Step(Verb::Crash { node: NodeId(1) }));
-    assert!(player.captions().is_empty() && player.view().headline.suggestion.is_some());
+    assert!(player.captions().is_empty() && player.view().headline.suggestions.first().is_some());
     player.open(original).unwrap();
     assert_eq!(player.captions(), captions("election"));
 }
@@ -249,5 +250,8 @@ fn a_link_can_start_before_the_first_fault_under_a_fitting_heading() {
     let headline = player.view().headline;
     assert_eq!(figure_headline(&player, &headline, None).title, "Raft: see what happens next.");
     let authored = figure_headline(&player, &headline, Some("A crash"));
-    assert_eq!((authored.title.as_str(), &authored.lead), ("A crash", &headline.lead));
+    assert_eq!(
+        (authored.text(), &authored.status),
+        (headline.text().replace(&headline.title, "A crash"), &headline.status)
+    );
 }

@@ -62,9 +62,9 @@ fn delivers_before(world: &World, node: NodeId, first: &str, second: &str) -> bo
 
 #[test]
 fn each_broadcast_shows_within_15_seconds_what_it_promises_and_what_it_does_not() {
-    for (id, swapped, holds_back, title, lacks) in [
-        ("best-effort", [true, true, true], [false, false], "No order is promised", "No FIFO order"),
-        ("reliable", [true, true, true], [false, false], "No order is promised", "No FIFO order"),
+    for (id, swapped, holds_back, holds, lacks) in [
+        ("best-effort", [true, true, true], [false, false], "", "No FIFO order"),
+        ("reliable", [true, true, true], [false, false], "", "No FIFO order"),
         ("fifo", [false, true, true], [true, false], "FIFO order holds", "No causal order"),
         ("causal", [false, false, true], [true, true], "Causal order holds", "No total order"),
         ("sequencer", [false, false, false], [true, false], "Total order holds", ""),
@@ -104,8 +104,8 @@ fn each_broadcast_shows_within_15_seconds_what_it_promises_and_what_it_does_not(
             assert_eq!(found, swapped, "{case}");
             assert!(world.ledger().broken().is_empty(), "{case} leaves its model");
 
-            let text = format!("{} {}", view.headline.lead.0, view.headline.lead.1);
-            assert!(view.headline.title.starts_with(title) && text.contains(lacks), "{case}: {}", view.headline.title);
+            let text = view.headline.text();
+            assert!(text.contains(holds) && text.contains(lacks), "{case}: {text}");
             let overview = player.overview();
             let marked = overview.counterexample.iter().flat_map(|counterexample| counterexample.deliveries);
             let drawn = marked.filter(|(_, index)| view.logs.columns.contains(index)).count();

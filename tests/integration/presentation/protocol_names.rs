@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 const ALLOWED_PATHS: &[&str] = &[
     "crates/simulation/src/scenario/link_v1.rs",
     "crates/presentation/src/glossary/",
-    "crates/narration/src/headline/broadcast.rs",
+    "crates/narration/src/headline/suggestions/broadcast.rs",
     "crates/views/src/setup/delays.rs",
     "addons/position/src/",
     "crates/views/src/setup/mod.rs",

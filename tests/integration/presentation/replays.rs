@@ -2,6 +2,7 @@
 
 use crate::controls::{choose_protocol, controls, perform, random_fault};
 use crate::dials::{crash_leader, drag, hash, play};
+use crate::dials::{open_stall_replay, stall_replays};
 use consensus_narration::headline::Try;
 use consensus_presentation::compare::{self, Comparing, FaultChoice, Kind};
 use consensus_presentation::controls::{repairs, timing_faults};
@@ -200,8 +201,8 @@ fn a_replay_without_loss_brings_back_a_skipped_crash_and_the_ordered_links() {
     drag(&mut player, &[Turn::Loss(90)]);
     play(&mut player, 10);
     assert!(changes::unrepeated_faults(&player).unwrap().starts_with("Not repeated here: crash the leader (at "));
-    let replay = changes::stall_replays(&player).remove(0);
-    changes::open_stall_replay(&mut player, &replay).unwrap();
+    let replay = stall_replays(&mut player).remove(0);
+    open_stall_replay(&mut player, &replay);
     assert_eq!((player.session().world().up().len(), player.session().scenario().network.links), (4, Links::InOrder));
     assert_eq!(changes::unrepeated_faults(&player), None);
 }
@@ -214,10 +215,10 @@ fn a_replay_that_also_ends_a_slowdown_is_not_named_after_its_timeouts() {
         "clients": {"count": 1, "operations": 1000}, "script": [slow(0), slow(1), slow(2)]});
     let mut player = player_of(&Scenario::try_from_json(scenario.to_string()).unwrap());
     assert_eq!(play(&mut player, 5), 0);
-    let replays = changes::stall_replays(&player);
-    let labels: Vec<_> = replays.iter().map(|replay| replay.label).collect();
+    let replays = stall_replays(&mut player);
+    let labels: Vec<_> = replays.iter().map(|(label, _)| label.clone()).collect();
     assert_eq!(labels, ["Replay with these faults repaired", "Replay with longer timeouts"]);
-    changes::open_stall_replay(&mut player, &replays[0]).unwrap();
+    open_stall_replay(&mut player, &replays[0]);
     assert!(play(&mut player, 10) > 5);
 }
 
@@ -226,10 +227,10 @@ fn a_stall_is_replayed_up_to_the_present_although_its_experiment_is_older() {
     let mut player = asynchronous();
     drag(&mut player, &[Turn::Loss(90)]);
     play(&mut player, 10);
-    let replay = changes::stall_replays(&player).remove(0);
+    let replay = stall_replays(&mut player).remove(0);
     play(&mut player, 2);
     let shown = player.shown();
-    changes::open_stall_replay(&mut player, &replay).unwrap();
+    open_stall_replay(&mut player, &replay);
     assert_eq!(player.shown(), shown.next_multiple_of(1000));
 }
 
@@ -302,7 +303,7 @@ fn the_asynchronous_model_restores_its_usual_delays_and_never_stabilises() {
     let suggestion = controls(&mut player).suggestions.remove(0);
     assert_eq!(suggestion.label, "Restore the usual delays");
     let report = player.session().report().json();
-    assert!(report.contains("Restoring the usual delays") && !report.contains("tabilis"));
+    assert!(report.contains("with timely messages") && !report.contains("tabilis"));
 
     perform(&mut player, [Verb::StartAdversary]);
     let Try::Act(actions) = suggestion.what else { panic!("{suggestion:?}") };

@@ -26,7 +26,7 @@ fn wait(player: &mut Player, ms: u64) {
 
 fn headline(player: &mut Player) -> String {
     let headline = player.view().headline;
-    format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1)
+    headline.text()
 }
 
 #[track_caller]
@@ -127,41 +127,24 @@ fn paxos_proposers_duel_until_one_is_left_alone() {
 }
 
 #[test]
-fn a_leader_that_is_only_paused_or_slow_is_wrongly_suspected() {
-    for protocol in &LOGS[..4] {
-        for labels in [&["Pause it"][..], &["More actions", "Slow it down by 1 s"]] {
-            let player = &mut opening_of(protocol);
-            let suspect = leader(player);
-            click(player, node(suspect), labels);
-            while leader(player) == suspect {
-                assert!(player.shown() < 10_000_000, "{protocol} {labels:?}");
-                wait(player, 20);
-            }
-            let headline = headline(player);
-            assert!(headline.contains(&format!("n{suspect} was alive")), "{protocol} {labels:?}: {headline}");
-        }
-    }
-}
-
-#[test]
 fn the_headline_notices_a_slow_node_a_slow_link_and_a_clock() {
     let player = &mut opening();
     click(player, node(0), &["Its links", "Slow it down"]);
-    assert_says(player, "Messages from and to n0 take 200 ms longer.");
+    assert_says(player, "n0 is slowed by 200 ms.");
     click(player, link(1, 3), &["Slow n3 → n1"]);
-    assert_says(player, "Messages from n3 to n1 take 200 ms longer.");
+    assert_says(player, "n0 is slow. The link n3 → n1 is slow.");
     click(player, link(1, 3), &["Mend it"]);
     assert_eq!(player.session().world().network().slowness(NodeId(3), NodeId(1)), 0);
     click(player, node(4), &["More actions", "Set its clock back by 200 ms"]);
-    assert_says(player, "The clock of n4 was set back by 200 ms.");
+    assert_says(player, "changes at once");
 }
 
 #[test]
 fn timing_out_early_is_a_fault_of_the_clock() {
     let player = &mut opening();
     click(player, node(0), &[TIME_OUT]);
-    assert_says(player, "n0 has timed out early");
     wait(player, 1);
+    assert_says(player, "n0 asks for votes");
     let events = &player.session().world().trace().events;
     let kinds = Vec::from_iter(events.iter().skip_while(|event| event.kind != EventKind::Skew).map(|event| event.kind));
     assert_eq!(kinds[..2], [EventKind::Skew, EventKind::Fire]);
@@ -172,7 +155,7 @@ fn a_leader_can_send_but_not_receive() {
     let player = &mut opening();
     let deaf = leader(player);
     click(player, node(deaf), &["Its links", "Cut what it receives"]);
-    assert_says(player, &format!("still hear the old leader n{deaf}"));
+    assert_says(player, &format!("The old leader n{deaf} is still heard"));
     let cut_at = player.session().world().trace().messages.len();
     wait(player, 100);
     let sent = Vec::from_iter(player.session().world().trace().messages.iter().skip(cut_at));
@@ -183,7 +166,7 @@ fn a_leader_can_send_but_not_receive() {
     assert!(player.session().interventions().is_empty());
 
     click(player, node(0), &["Its links", "Cut what it receives"]);
-    assert_says(player, "n0 can send, but receives nothing.");
+    assert_says(player, "The links n1 → n0, n2 → n0, n3 → n0 and n4 → n0 are cut.");
 }
 
 #[test]
@@ -200,10 +183,10 @@ fn a_cut_of_one_direction_leaves_the_other_in_every_opening_run() {
 fn a_lost_message_is_gone_and_a_duplicate_arrives_twice() {
     for protocol in LOGS {
         let player = &mut opening_of(protocol);
-        let InFlight { id, from, to, kind, .. } = next_message(player);
+        let InFlight { id, to, kind, .. } = next_message(player);
         let mut duplicated = player.snapshot();
         click(player, Target::Message(id), &["Drop it"]);
-        assert_says(player, &format!("from {from} to {to} is lost."));
+        assert_says(player, " is dropped.");
         wait(player, 500);
         assert_eq!(player.session().world().trace().messages[id as usize].status, MessageStatus::Lost, "{protocol}");
 
@@ -214,19 +197,6 @@ fn a_lost_message_is_gone_and_a_duplicate_arrives_twice() {
             let message = duplicated.session().world().trace().messages[index];
             assert_eq!((message.to, message.kind, message.status), (to, kind, MessageStatus::Arrived), "{protocol}");
         }
-    }
-}
-
-#[test]
-fn the_headline_says_when_a_loss_breaks_what_the_protocol_assumes() {
-    for retransmits in [true, false] {
-        let mut scenario = opening_of("sequencer").session().scenario().clone();
-        setup::set(&mut scenario, "retransmit", SettingValue::Flag(retransmits));
-        let player = &mut player_of(&scenario);
-        let id = next_message(player).id;
-        click(player, Target::Message(id), &["Drop it"]);
-        let headline = headline(player);
-        assert_eq!(headline.contains("assumes links that lose nothing"), !retransmits, "{headline}");
     }
 }
 
@@ -339,5 +309,5 @@ fn a_leader_becomes_byzantine_although_no_time_passes() {
 fn the_headline_names_the_node_of_a_fault_that_was_aimed_at_the_leader() {
     let player = &mut opening();
     crate::controls::perform(player, [Verb::Slow { node: LEADER, by_us: 20_000 }]);
-    assert_says(player, "Messages from and to n2 take 20 ms longer.");
+    assert_says(player, "n2 is slowed by 20 ms.");
 }

@@ -129,7 +129,7 @@ fn the_synchronous_model_says_why_it_cannot_be_taken_over() {
 fn the_visitor_stays_in_control_of_another_cluster() {
     let player = &mut opening();
     take_over::toggle(player);
-    assert_eq!(player.view().headline.title, "n2 leads.");
+    assert_eq!(player.view().headline.title, "You have taken over.");
     changes::start_changed(player, |scenario| setup::resized(scenario, 3)).unwrap();
     assert!(take_over::is_on(player) && player.session().world().max_delivered_index() == 0);
     changes::start_changed(player, |scenario| setup::with_model(scenario, Model::Synchronous)).unwrap();

@@ -302,36 +302,17 @@ fn late_messages_are_dots_and_only_the_details_count_them() {
 }
 
 #[test]
-fn the_brief_text_has_whole_sentences_and_the_cause_but_not_what_the_buttons_offer() {
-    for id in ["raft", "multi-paxos", "zab", "vr", "pbft"] {
-        let headline = after(id, Some(long_delays())).view().headline;
-        let Brief { bold, plain, rest } = Brief::of(&headline);
-        assert!(bold == "Messages take 1 to 1.6 s." && plain.contains("round trip"), "{id}: {headline:?}");
-        assert!(plain.ends_with('.') && format!("{bold} {plain}").split(' ').count() <= 30, "{id}: {plain}");
-        assert_eq!(format!("{plain} {rest}").trim_end(), headline.lead.1);
-        assert!(headline.suggestion.as_ref().unwrap().calms_network() && !rest.contains("tabilis"), "{id}: {rest}");
-    }
-    let mut headline = (*opening().view().headline).clone();
-    let first = format!("It sends {}, e.g. “stop. Now” twice.", "word ".repeat(30));
-    headline.lead = (String::new(), format!("{first} Then it waits."));
-    assert_eq!(Brief::of(&headline), Brief { bold: "", plain: &first, rest: "Then it waits." });
-}
-
-#[test]
-fn a_text_that_lacks_space_loses_sentences_and_then_words() {
-    let mut headline = (*opening().view().headline).clone();
-    headline.lead = ("n2 leads the cluster.".to_owned(), "It sends heartbeats. It commits commands too.".to_owned());
-    let within = |width: f64| {
-        let brief = Brief::of(&headline).within(&headline, TextBox { width, lines: 1, font: 10.0 }, "More");
-        (format!("{} {}", brief.bold, brief.plain), brief.ends_mid_sentence())
+fn an_explanation_and_a_status_that_lack_space_share_the_lines() {
+    let whole = Brief {
+        bold: String::new(),
+        detail: "one two ".repeat(10).trim().to_owned(),
+        status: "n0 is down. ".repeat(5).trim().to_owned(),
     };
-    assert_eq!(
-        within(400.0),
-        ("n2 leads the cluster. It sends heartbeats. It commits commands too.".to_owned(), false)
-    );
-    assert_eq!(within(300.0), ("n2 leads the cluster. It sends heartbeats.".to_owned(), false));
-    assert_eq!(within(200.0), ("n2 leads the cluster. ".to_owned(), false));
-    assert_eq!(within(130.0), ("n2 leads the ".to_owned(), true));
+    let within = |lines| whole.within(TextBox { width: 150.0, lines, font: 10.0 }, "More");
+    assert_eq!(within(8), whole);
+    let [short, long] = [within(2), within(4)];
+    assert!(short.detail.starts_with("one two") && short.status.starts_with("n0 is down."), "{short:?}");
+    assert!(short.status.len() < long.status.len() && long.detail.len() < whole.detail.len(), "{long:?}");
 }
 
 #[test]
@@ -344,7 +325,7 @@ fn the_topics_of_a_headline_do_not_depend_on_its_words() {
     assert!(player.detail(&view, "").shows(Topic::Quorums), "{:?}", view.headline);
     let headline = Rc::make_mut(&mut view.headline);
     headline.title = "Zwei Knoten führen.".to_owned();
-    headline.lead = ("The lease".to_owned(), String::new());
+    headline.detail = "The lease".to_owned();
     let detail = player.detail(&view, "");
     assert!(detail.shows(Topic::Quorums) && !detail.shows(Topic::Leases));
 }

@@ -190,7 +190,7 @@ fn every_slide_announces_its_beginning_and_each_stop_once() {
             assert_eq!(page.render(), [""; 0], "{beginning:?}: on the way to stop {stop}");
             page.player.pause();
             let (news, beat) = (page.render().join(" "), page.player.beat().unwrap().clone());
-            let is_named = news.starts_with(&beat.title()) || news.starts_with(&page.player.view().headline.title);
+            let is_named = news.starts_with(&beat.title()) || news.starts_with(&page.player.view().headline.top_line());
             assert!(is_named && page.render().is_empty() && stop < 400, "{beginning:?}: {news} at {beat:?}");
         }
     }
@@ -220,7 +220,7 @@ fn deliver_while_playing(page: &mut Page, from: u8, to: u8) -> Vec<String> {
 #[test]
 fn a_delivery_is_announced_while_other_messages_still_travel() {
     let mut page = raft_by_hand();
-    assert_eq!(deliver_while_playing(&mut page, 2, 0), ["AppendEntries from n2 does not reach n0."]);
+    assert_eq!(deliver_while_playing(&mut page, 2, 0), ["AppendEntries from n2 to n0 is lost."]);
     assert_eq!(deliver_while_playing(&mut page, 2, 1), ["n1 acknowledges “Bob”."]);
 }
 

@@ -97,9 +97,9 @@ fn each_slide_keeps_its_caption_and_reaches_exactly_its_stops() {
             assert!(player.next_stop(), "{caption}: no stop at {}", stop.event);
             assert_eq!(player.session().world().events(), stop.event, "{caption}");
             let headline = player.view().headline;
-            let Headline { title, lead, .. } = under_title(caption, &headline, &player);
-            assert_eq!(&title, caption);
-            let after = lead.1.strip_prefix(&stop.text).expect(caption);
+            let Headline { heading, detail, .. } = under_title(caption, &headline, &player);
+            assert_eq!(&heading, caption);
+            let after = detail.strip_prefix(&stop.text).expect(caption);
             assert_eq!(
                 after.trim(),
                 if headline.title.contains("is violated") { &headline.title } else { "" },

@@ -482,7 +482,7 @@ fn the_run_of_a_network_question_keeps_the_strongest_model_that_allows_it() {
             Some(row) => format!("{} takes {} ms", row.name, row.cells[1].text),
             None => "Every message arrives within Δ".to_owned(),
         };
-        assert!(headline.lead.0.starts_with(&subject), "{subject}: {:?}", headline.lead);
+        assert!(headline.title.starts_with(&subject), "{subject}: {:?}", headline.title);
     }
 }
 

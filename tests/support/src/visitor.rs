@@ -6,7 +6,6 @@ use crate::hands;
 use crate::witness::Witness;
 use consensus_engine::session::Session;
 use consensus_narration::details::Details;
-use consensus_narration::headline::summary::Summary;
 use consensus_presentation::player::status::PlaybackStatus;
 use consensus_presentation::player::take_over;
 use consensus_presentation::view::{View, ViewCache, ViewOptions};
@@ -27,11 +26,6 @@ pub struct Moment<'a> {
 }
 
 impl Moment<'_> {
-    /// Returns the claims of the view's headline.
-    pub fn summary(&self) -> &Summary {
-        &self.view.headline.summary
-    }
-
     /// Returns whether a broken variant or a Byzantine node has violated a property. The checks of pictures assume that
     /// none has.
     pub fn has_broken_rules(&self) -> bool {

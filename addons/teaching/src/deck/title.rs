@@ -1,7 +1,4 @@
 //! Combines a slide's title with the *headline*, the generated description of the current state of its run.
-//!
-//! A headline has a title and a two-part `lead` below it. On a slide, the slide's title stays on top, so the headline's
-//! title moves into the lead.
 
 use consensus_narration::beats::BeatClaim;
 use consensus_narration::headline::Headline;
@@ -12,23 +9,18 @@ pub fn shows_own_words(player: &Player) -> bool {
     player.shows_caption() || player.narrated_beats().last().is_some_and(|beat| beat.own_words)
 }
 
-/// Returns `headline` with the slide's `title` in place of its own.
-///
-/// The original title starts the lead, unless the author has written the current text. A title that reports a violation
-/// is always kept, but follows the author's text, which may be the answer to the preceding question.
+/// Returns `headline` under the slide's `title`. An author's text takes the place of the generated title, except that
+/// a violation is still named after it, because the text may be the answer to the preceding question.
 pub fn under_title(title: &str, headline: &Headline, player: &Player) -> Headline {
     let names_violation =
         player.narrated_beats().last().is_some_and(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
-    let (lead_start, lead_rest) = &headline.lead;
-    let text = format!("{lead_start} {lead_rest}").trim().to_owned();
-    let lead = if headline.title == title {
-        headline.lead.clone()
-    } else if !shows_own_words(player) {
-        (headline.title.clone(), text)
-    } else if names_violation {
-        (String::new(), format!("{text} {}", headline.title))
-    } else {
-        headline.lead.clone()
-    };
-    Headline { title: title.to_owned(), lead, ..headline.clone() }
+    let mut slide = headline.clone();
+    slide.set_heading(title);
+    if shows_own_words(player) {
+        let generated = std::mem::take(&mut slide.title);
+        if names_violation {
+            slide.detail = format!("{} {generated}", slide.detail);
+        }
+    }
+    slide
 }

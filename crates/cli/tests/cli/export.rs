@@ -18,7 +18,7 @@ fn a_figure_calls_a_run_stalled_only_if_it_is() {
         outcome(&["export", &path, "--figure", "best"]).1
     };
     assert!(!figure("zab-false-stall").contains("Stalled"));
-    assert!(figure("harmless-fault").contains("every quorum needs the slow n3"));
+    assert!(figure("harmless-fault").contains("In a copy with n3 at full speed"));
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn the_brief_report_shows_which_unpromised_properties_were_violated() {
 
 #[test]
 fn a_storyboard_counts_the_elections_of_the_whole_run() {
-    assert!(figure("elections.json", "storyboard").contains("86 elections fail. n0, in an election, term 87"));
+    assert!(figure("elections.json", "storyboard").contains("86 elections fail. n0, in an election, term 88"));
 }
 
 #[test]

@@ -5,7 +5,8 @@
 
 use super::{Evaluator, applied_commands, describe_temporal, holds, searched};
 use consensus_protocols::protocol::{NodeId, NodeSet};
-use consensus_simulation::diagnosis::{diagnose, names};
+use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::english;
 use consensus_simulation::scenario::condition::{Condition, List, Lists, NodeState, Which};
 use consensus_simulation::scenario::condition_words::measured;
 use consensus_simulation::simulation::{EventKind, World};
@@ -49,7 +50,8 @@ pub fn actual(condition: &Condition, world: &World) -> String {
                 nodes.filter(|node| super::has_value(world, *node, *list, value, *position)).collect();
             let at = position.map_or(String::new(), |position| format!(" at position {position}"));
             let only = if met || holders.is_empty() { "" } else { "only " };
-            let subject = format!("{only}{} {}", names(holders), if holders.len() > 1 { "have" } else { "has" });
+            let subject =
+                format!("{only}{} {}", english::nodes(holders), if holders.len() > 1 { "have" } else { "has" });
             match (list, node) {
                 (List::Decided, Which::One(_) | Which::Any) if holders.is_empty() => describe_decisions(world),
                 (List::Decided, _) => format!("{subject} decided {value}"),
@@ -68,7 +70,7 @@ pub fn actual(condition: &Condition, world: &World) -> String {
         },
         Condition::Network { .. } => Condition::Network { whole: world.network().is_fully_connected() }.in_words(),
         Condition::Stalled(_) => match diagnose(world) {
-            Some(diagnosis) => Condition::Stalled(Some(diagnosis.cause.to_owned())).in_words(),
+            Some(diagnosis) => Condition::Stalled(Some(diagnosis.cause.name().to_owned())).in_words(),
             None => "the run is not stalled".to_owned(),
         },
         Condition::Broken(_) => describe_broken_assumptions(world),
@@ -113,7 +115,7 @@ fn describe_broken_assumptions(world: &World) -> String {
 
 /// Returns a clause such as "n1 is down".
 fn describe_nodes(nodes: NodeSet, state: &str) -> String {
-    format!("{} {} {state}", names(nodes), if nodes.len() > 1 { "are" } else { "is" })
+    format!("{} {} {state}", english::nodes(nodes), if nodes.len() > 1 { "are" } else { "is" })
 }
 
 fn describe_decisions(world: &World) -> String {

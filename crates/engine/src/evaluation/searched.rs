@@ -4,7 +4,7 @@
 use super::has_value;
 use consensus_checker::checker::adversary::ReachByMajorities;
 use consensus_protocols::protocol::{NodeId, Problem};
-use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::diagnosis;
 use consensus_simulation::report;
 use consensus_simulation::scenario::condition::List;
 use consensus_simulation::simulation::World;
@@ -14,8 +14,7 @@ pub(super) fn status(world: &World, name: &str) -> Option<&'static str> {
     if world.monitor().violated().is_some_and(|violation| violation.name == name) {
         return Some(report::VIOLATED);
     }
-    let diagnosis = diagnose(world);
-    let properties = world.properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
+    let properties = diagnosis::properties(world);
     properties.into_iter().find(|property| property.name == name).map(|property| report::verdict(property).0)
 }
 

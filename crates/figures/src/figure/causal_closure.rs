@@ -15,7 +15,7 @@ use crate::spacetime::story;
 use crate::spacetime::transcript::Transcript;
 use consensus_engine::session::Session;
 use consensus_narration::beats::Beat;
-use consensus_simulation::simulation::{MilestoneKind, World};
+use consensus_simulation::simulation::World;
 use consensus_simulation::sorting::CompactSort;
 
 /// How far before an excerpt its causes are searched.
@@ -123,7 +123,7 @@ impl Excerpt {
 
 /// Returns the index of the first fault or violation at or after event `first`, or else the number of events.
 pub(crate) fn next_fault_or_violation(world: &World, first: u32) -> u32 {
-    let mut later = world.trace().milestones.iter().filter(|milestone| milestone.event >= first);
-    let next = later.find(|milestone| matches!(milestone.kind, MilestoneKind::Fault | MilestoneKind::Violated { .. }));
-    next.map_or(world.events(), |milestone| milestone.event)
+    let account = world.account();
+    let events = account.faults().map(|(event, _)| event).chain(account.violation().map(|(event, _)| event));
+    events.filter(|event| *event >= first).min().unwrap_or(world.events())
 }

@@ -14,7 +14,7 @@
 use super::causal_closure::next_fault_or_violation;
 use super::excerpt::{Excerpt, Filter, Remark, describe_initial_state, describe_omitted};
 use super::spacetime::rounds::{self, Density};
-use super::words;
+use super::{shown_stall, words};
 use crate::spacetime::columns::{Exchange, NoteKind, Source};
 use crate::spacetime::content::{Content, Mark, MarkKind, Message};
 use crate::spacetime::episodes::{self, Attempt, Episode, Topic, words as episode_text};
@@ -24,9 +24,7 @@ use crate::spacetime::words::WAITS;
 use consensus_engine::session::Session;
 use consensus_narration::beats::{self, Beat, BeatClaim};
 use consensus_protocols::protocol::{Command, NodeId, Problem, Purpose};
-use consensus_simulation::diagnosis::diagnose;
-use consensus_simulation::diagnosis::stall::{Progress, Stall};
-use consensus_simulation::simulation::{MilestoneKind, World};
+use consensus_simulation::simulation::World;
 use consensus_simulation::sorting::CompactSort;
 use consensus_views::protocols::narration::MessageRole;
 use consensus_views::state::run;
@@ -119,10 +117,10 @@ impl Episodes {
             return recent;
         }
         // The run has long been idle, so search around its last fault, or else around its last result.
-        let last_fault = run::faults(present).next_back().map(|(event, _)| event);
-        let mut milestones = present.trace().milestones.iter();
-        let last_result =
-            milestones.rfind(|milestone| milestone.kind != MilestoneKind::Fault).map(|milestone| milestone.event);
+        let last_fault = present.account().faults().next_back().map(|(event, _)| event);
+        let account = present.account();
+        let last_commit = account.commits().last().map(|commit| commit.first.event);
+        let last_result = last_commit.max(account.victories().last().map(|victory| victory.event));
         let around = |event: u32| {
             Episodes::before(session, (event + MAX_LOOKBACK_EVENTS / 2).min(present.events()), has_explicit_end)
         };
@@ -145,9 +143,10 @@ impl Episodes {
         let search_start = if start > 0 { start + WARM_UP_EVENTS } else { 0 };
         let mut all = episodes::list(&source, search_start..cursor, present);
 
-        let stall = Stall::of(present, diagnose(present).as_ref());
+        let stall = shown_stall(present, &mut session.stall_watch());
         let is_blocked = stall.as_ref().is_some_and(|stall| stall.diagnosis.stuck);
-        let stall = stall.filter(|stall| stall.progress == Progress::Stalled).map(|stall| stall.explanation.reason);
+        let stall = stall.map(|stall| stall.diagnosis.why(present));
+
         // Faults from event `since` onwards influence which episode is the default.
         let recent = present.trace().events.partition_point(|event| event.at + RECENT_FAULT_US < present.now()) as u32;
         let since = if has_explicit_end { recent.max(start) } else { start };
@@ -190,6 +189,7 @@ impl Episodes {
         let notes = [
             describe_initial_state(&session.at(events.start)),
             self.describe_later_events(session.world(), events.end, bare),
+            self.stall.as_deref().filter(|_| !bare && self.stall_reason(episode).is_none()).map(episode_text::stall),
             filter.kinds.map(|kinds| words::only_kinds(world.scenario().protocol, kinds)),
             describe_omitted(world, &unrelated, &drawn, words::OUTSIDE_EPISODE),
         ];
@@ -319,7 +319,7 @@ impl Episodes {
         }
         if self.stall_reason(episode).is_some() {
             let last = exchange.events.end - 1;
-            let waiting = run::running(source.world).iter().filter(|node| !exchange.has_result_at(*node));
+            let waiting = source.world.running().iter().filter(|node| !exchange.has_result_at(*node));
             for node in Vec::from_iter(waiting) {
                 exchange.note(last, node, NoteKind::Stall, WAITS);
             }
@@ -429,7 +429,7 @@ fn default_candidates<'a>(source: &Source<'_>, all: &'a [Episode]) -> &'a [Episo
 
 /// Extends the episode at `index` to the run's last fault, if that fault starts no episode or has caused the stall.
 fn extend_to_last_fault(all: &mut [Episode], index: usize, present: &World, is_stalled: bool) {
-    let Some((fault, _)) = run::faults(present).next_back() else { return };
+    let Some((fault, _)) = present.account().faults().next_back() else { return };
     let is_last = all.iter().all(|episode| episode.first() < all[index].events.end);
     let episode = &mut all[index];
     let ends_in_stall = is_stalled && episode.result.is_none();
@@ -506,10 +506,9 @@ fn omissions(source: &Source<'_>, episode: &Episode, selection: &Selection) -> V
             count => vec![placeholder(attempts[0], count - 1)],
         };
         let names = Vec::from_iter(attempts.iter().map(|attempt| (attempt.name.as_str(), attempt.node)));
-        let have_failed = episode.is_election();
         omissions.push(Omission {
             placeholders,
-            sentence: episode_text::attempts_left_out(source.world, &names, have_failed),
+            sentence: episode_text::attempts_left_out(source.world, &names, episode.is_election()),
         });
     }
     for phase in &selection.omitted_phases {

@@ -79,6 +79,7 @@ use crate::spacetime::columns::MAX_NODES;
 use consensus_engine::session::Session;
 use consensus_narration::beats;
 use consensus_protocols::protocol::{NodeId, SettingsError};
+use consensus_simulation::diagnosis::stall::{Stall, StallWatch};
 use consensus_simulation::scenario::Recording;
 use consensus_simulation::simulation::World;
 use episode::Episodes;
@@ -546,4 +547,9 @@ fn replay(session: &Session, to: Moment) -> Result<(Session, u64), SettingsError
         }
     }
     Ok((replayed, now_us))
+}
+
+/// Returns the stall that a report has, unless the run only waits for the next step of a script or a user.
+fn shown_stall(world: &World, watch: &mut StallWatch) -> Option<Stall> {
+    watch.stall(world).filter(|stall| stall.is_serious && (stall.diagnosis.stuck || !world.network().manual()))
 }

@@ -13,7 +13,6 @@ use consensus_engine::session::Session;
 use consensus_narration::beats::BeatClaim;
 use consensus_protocols::protocol::Problem;
 use consensus_simulation::scenario::Scheduler;
-use consensus_simulation::simulation::MilestoneKind;
 
 /// A fault at most this long before the opening counts as the subject of the scenario, µs.
 const RECENT_FAULT_US: u64 = 1_500_000;
@@ -117,11 +116,7 @@ fn earliest_relevant_event(session: &Session, opening: u32) -> u32 {
     }
     // Under a random scheduler, a replicated log does only routine work before its first fault.
     let time = |event: u32| trace.events.get(event as usize).map_or(u64::MAX, |event| event.at);
-    let faults = trace
-        .milestones
-        .iter()
-        .filter(|milestone| milestone.kind == MilestoneKind::Fault)
-        .map(|milestone| milestone.event);
+    let faults = session.world().account().faults().map(|(event, _)| event);
     let mut earlier = faults.filter(|fault| *fault < opening);
     // Any earlier fault may have contributed to a violation. Otherwise only a recent fault matters.
     earlier.find(|fault| has_violation || time(opening) - time(*fault) <= RECENT_FAULT_US).unwrap_or(opening)

@@ -5,8 +5,8 @@ use super::document::{Document, Size};
 use super::symbol::{HALF_CELL, Symbol};
 use super::{pixels, words};
 use crate::drawing::{Drawing, Ink, Style};
+use consensus_simulation::account::{Fault, Rule, Sentence};
 use consensus_simulation::simulation::World;
-use consensus_views::claims::ByzantineClaim;
 use consensus_views::labels;
 use consensus_views::state::origin::missing_rule;
 use consensus_views::state::violation::BrokenGuarantee;
@@ -66,13 +66,14 @@ impl Sheet {
     /// Adds a note that says which nodes are Byzantine, which nodes hear which of their two versions, and whether the
     /// protocol tolerates that.
     pub(crate) fn add_byzantine_note(&mut self, world: &World) {
-        let is_fact = |claim: &ByzantineClaim| {
-            !matches!(claim, ByzantineClaim::Replaced { .. } | ByzantineClaim::CannotFork { .. })
-        };
-        let sentences: Vec<String> =
-            ByzantineClaim::about(world).into_iter().filter(is_fact).map(|claim| claim.sentence()).collect();
-        if !sentences.is_empty() {
-            self.notes.push(sentences.join(" "));
+        let nodes = world.byzantine_nodes();
+        if !nodes.is_empty() {
+            let protocol = world.scenario().protocol;
+            let limit = Rule::too_many_byzantine(world).map(|rule| Sentence::Rule(rule).text(protocol));
+            let fault = Sentence::Fault(Fault::Byzantine(nodes)).text(protocol);
+            let sentences =
+                [fault, super::words::audiences(world.byzantine_config().audiences)].into_iter().chain(limit);
+            self.notes.push(Vec::from_iter(sentences).join(" "));
         }
         self.has_too_many_byzantine_nodes = world.too_many_byzantine().is_some();
     }

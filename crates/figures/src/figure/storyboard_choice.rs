@@ -15,7 +15,7 @@ const MAX_EVENTS: u32 = 50_000;
 
 /// Returns whether the [best](Options::best) figure of a run is a storyboard.
 pub fn has_storyboard(session: &Session) -> bool {
-    storyboard::suits(play_to_end(session).as_ref().unwrap_or(session).world())
+    storyboard::suits(play_to_end(session).as_ref().unwrap_or(session))
 }
 
 /// Plays a copy of the run to the end of its scenario. Returns `None` if the user has changed the run or moved past the
@@ -72,7 +72,7 @@ impl Figure<'_> {
 
         let finished = if *whole_point && self.request.to.is_none() { play_to_end(self.session()) } else { None };
         let session = finished.as_ref().unwrap_or(self.session());
-        if !storyboard && otherwise.is_none() && !storyboard::suits(session.world()) {
+        if !storyboard && otherwise.is_none() && !storyboard::suits(session) {
             return Ok(self);
         }
 

@@ -11,6 +11,7 @@ pub(super) use crate::spacetime::words::{BLOCKED, IN_FLIGHT, LOST};
 use consensus_narration::details::words::guarantee;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::NodeSet;
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::World;
 use consensus_stage::words as stage;
@@ -221,4 +222,10 @@ pub(super) fn spacetime(messages: usize) -> String {
     format!(
         "A space–time diagram with a line for each node. Time runs from left to right. Messages drawn: {messages}. "
     )
+}
+
+/// Says which honest nodes hear each of the two copies of a Byzantine node.
+pub(crate) fn audiences(audiences: [NodeSet; 2]) -> String {
+    let [first, second] = audiences.map(consensus_views::english::nodes);
+    format!("A Byzantine node runs two copies: one is heard by {first}, and the other by {second}.")
 }

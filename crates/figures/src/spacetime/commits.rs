@@ -1,28 +1,25 @@
 //! Counts the log entries that each leader has committed, for the labels of the space–time diagram.
 
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::simulation::{MilestoneKind, Trace};
+use consensus_simulation::account::{Account, Commit};
 
 /// The commit times of a run, collected incrementally so that each animation frame reads only what is new.
 #[derive(Default)]
 pub struct Commits {
     /// For each node, the times in µs at which it was the first to commit an entry.
     times: Vec<Vec<u64>>,
-    milestones_read: usize,
+    commits_read: usize,
 }
 
 impl Commits {
-    /// Records the commits among the trace's milestones (its notable events) that were added since the last call.
-    pub fn read(&mut self, trace: &Trace) {
-        for milestone in trace.milestones.from(self.milestones_read.min(trace.milestones.len())) {
-            if matches!(milestone.kind, MilestoneKind::Delivered { .. })
-                && let Some(event) = trace.events.get(milestone.event as usize)
-            {
-                self.times.resize(self.times.len().max(milestone.node.index() + 1), Vec::new());
-                self.times[milestone.node.index()].push(event.at);
-            }
+    /// Records the commits that were added since the last call.
+    pub fn read(&mut self, account: &Account) {
+        let commits = account.commits();
+        for Commit { first, .. } in commits.from(self.commits_read.min(commits.len())) {
+            self.times.resize(self.times.len().max(first.node.index() + 1), Vec::new());
+            self.times[first.node.index()].push(first.at);
         }
-        self.milestones_read = trace.milestones.len();
+        self.commits_read = commits.len();
     }
 
     /// Returns how many entries `node` was the first to commit in `from_us..=to_us`. Entries that a successor commits

@@ -1,5 +1,5 @@
 //! Converts a trace's *milestones* (faults, elections, commits and violations) into the contents of a space–time
-//! diagram: *marks* for single events, and *spans* for periods such as a leadership or an outage. This needs no replay
+//! diagram: *marks* for single events, and *spans* for periods such as a leadership or a downtime. This needs no replay
 //! of the run, and the marks are cached between animation frames.
 
 use super::commits::Commits;
@@ -13,7 +13,7 @@ use consensus_views::state::run;
 use std::ops::Range;
 
 /// A period in which a node is down, from the event of its crash to that of its restart, if any.
-struct Outage {
+struct Downtime {
     node: NodeId,
     from: u32,
     to: Option<u32>,
@@ -23,7 +23,7 @@ struct Outage {
 #[derive(Default)]
 pub(crate) struct Milestones {
     marks: Vec<Mark>,
-    outages: Vec<Outage>,
+    downtimes: Vec<Downtime>,
     commits: Commits,
     milestones_read: usize,
 }
@@ -36,6 +36,7 @@ impl Milestones {
             let Some(event) = trace.events.get(milestone.event as usize) else { continue };
             let kind = match (milestone.kind, event.kind) {
                 (MilestoneKind::Delivered { .. }, _) => continue,
+                (MilestoneKind::Elected { .. }, _) if world.account().victory_in(milestone.event).is_none() => continue,
                 (MilestoneKind::Elected { .. }, _) => MarkKind::Elected,
                 (MilestoneKind::Violated { .. }, _) => MarkKind::Violation,
                 (_, EventKind::Crash) => MarkKind::Crash,
@@ -49,17 +50,17 @@ impl Milestones {
                 MilestoneKind::Violated { property } => (event.node, words::violated(property)),
                 _ => (event.node, (describe(world, event) + &run::detail(world, milestone.event)).into()),
             };
-            let ongoing_outage =
-                self.outages.iter_mut().rfind(|outage| outage.node == node).filter(|last| last.to.is_none());
-            match (kind, ongoing_outage) {
-                (MarkKind::Crash, None) => self.outages.push(Outage { node, from: milestone.event, to: None }),
-                (MarkKind::Restart, Some(outage)) => outage.to = Some(milestone.event),
+            let ongoing_downtime =
+                self.downtimes.iter_mut().rfind(|downtime| downtime.node == node).filter(|last| last.to.is_none());
+            match (kind, ongoing_downtime) {
+                (MarkKind::Crash, None) => self.downtimes.push(Downtime { node, from: milestone.event, to: None }),
+                (MarkKind::Restart, Some(downtime)) => downtime.to = Some(milestone.event),
                 _ => {}
             }
             self.marks.push(Mark::new(milestone.event, node, kind, text));
         }
         self.milestones_read = trace.milestones.len();
-        self.commits.read(trace);
+        self.commits.read(world.account());
     }
 
     /// Returns the marks of `events`.
@@ -79,7 +80,9 @@ impl Milestones {
 
         let mut spans = self.leaderless_spans(world, start_us, end_us, now);
         spans.extend(self.leadership_spans(world, start_us, end_us, now));
-        for &Outage { node, from, to } in self.outages.iter().filter(|outage| is_visible(outage.from, outage.to)) {
+        for &Downtime { node, from, to } in
+            self.downtimes.iter().filter(|downtime| is_visible(downtime.from, downtime.to))
+        {
             let words = vec![words::down_for(to.map_or(now, time).saturating_sub(time(from)))];
             spans.push(Span { state: State::Down(node), from, to, words });
         }

@@ -34,7 +34,7 @@ use crate::spacetime::rounds::{Round, Rounds};
 use consensus_engine::session::Session;
 use consensus_narration::events::detail::EventDetail;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
-use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
+use consensus_simulation::simulation::{EventKind, World};
 use consensus_views::state::node_log::NodeLog;
 use consensus_views::state::{origin, run};
 
@@ -154,10 +154,8 @@ pub(crate) fn tosses_coins(world: &World) -> bool {
 
 /// Returns the event in which the entry at the log index `position` was first committed.
 pub fn confirmed_at(session: &Session, position: u64) -> Option<u32> {
-    let mut milestones = session.head().trace().milestones.iter();
-    milestones
-        .rfind(|milestone| milestone.kind == MilestoneKind::Delivered { position })
-        .map(|milestone| milestone.event)
+    let mut commits = session.head().account().commits().iter();
+    commits.rfind(|commit| commit.first.index == position).map(|commit| commit.first.event)
 }
 
 /// Statistics about the leaders and crashes of a run so far.
@@ -186,7 +184,7 @@ impl Summary {
         Summary {
             leaders: knows_leaders.then(|| world.leaderships().len()),
             led: world.leaderships().iter().map(|leadership| leadership.node).collect(),
-            crashes: run::faults(world).filter(|(_, fault)| fault.kind == EventKind::Crash).count(),
+            crashes: world.account().faults().filter(|(_, fault)| fault.kind == EventKind::Crash).count(),
             longest_gap: gaps.iter().filter(|(from, _)| *from >= first).map(|(from, to)| to - from).max().unwrap_or(0),
             now: world.now(),
         }

@@ -44,18 +44,18 @@
 //! If the next 2,000 events contain only commands, the Next button advances by one command or epoch. It skips
 //! overlapping commands, except the user's own, and the beat of a command names the earlier ones that were skipped.
 //!
-//! Beats depend on where the narration begins, so a shared link restores the event but not the beat; a reload restores
-//! both. There are no beats while the page shows a single node's perspective, since they would reveal what that node
+//! Beats depend on where the narration begins. A shared link opens with the [`latest`] beat, and a reload with the
+//! same story. There are no beats while the page shows a single node's perspective, since they would reveal what that node
 //! cannot know.
 
 mod assembly;
-mod beat;
-mod claim;
+pub(crate) mod beat;
+pub(crate) mod claim;
 mod entry;
 mod epochs;
 mod folds;
-pub mod headline;
 mod item;
+pub mod latest;
 mod phrases;
 mod point;
 mod reader;

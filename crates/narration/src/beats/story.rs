@@ -57,9 +57,25 @@ pub struct Story {
 impl Story {
     /// Prepares the story of `events` on the current branch, without changing the session.
     pub fn new(session: &Session, events: Range<u32>) -> Story {
-        let mut reader = Reader::new(session.at(events.start.saturating_sub(WARM_UP_EVENTS)));
-        while reader.world().events() < events.start && reader.read() {}
+        Story::with_reader(session, Story::reader_at(session, events.start), events)
+    }
+
+    /// Returns a reader that has learned which rounds are under way at the event `start`.
+    pub(super) fn reader_at(session: &Session, start: u32) -> Reader {
+        let mut reader = Reader::new(session.at(start.saturating_sub(WARM_UP_EVENTS)));
+        while reader.world().events() < start && reader.read() {}
         reader.begin_story();
+        reader
+    }
+
+    /// Returns the beats of what `reader` has read since the event `start`, as if the run had no further event.
+    pub(super) fn read_so_far(session: &Session, reader: Reader, start: u32) -> Vec<Beat> {
+        let mut story = Story { reader_finished: true, ..Story::with_reader(session, reader, start..u32::MAX) };
+        story.get(usize::MAX);
+        story.beats
+    }
+
+    fn with_reader(session: &Session, reader: Reader, events: Range<u32>) -> Story {
         let selection = Selection::default();
         let interventions = session.interventions().len();
         Story {

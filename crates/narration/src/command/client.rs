@@ -137,7 +137,7 @@ impl Client {
         let (_, request_event) = operation.invoked;
         let reply_event = operation.answered.map_or(u32::MAX, |(_, event, _)| event);
         let contacted = world.trace().events.get(request_event as usize)?.node;
-        let has_crashed = run::faults(world).any(|(number, fault)| {
+        let has_crashed = world.account().faults().any(|(number, fault)| {
             (request_event..reply_event).contains(&number) && fault.kind == EventKind::Crash && fault.node == contacted
         });
         if !has_crashed || world.events() - request_event > RECENT_EVENTS {

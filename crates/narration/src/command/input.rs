@@ -1,6 +1,7 @@
 //! Validates the command that the visitor (the page's user) types, and turns it into a `Propose` step for the
 //! simulation.
 
+use super::spelling;
 use consensus_protocols::protocol::known_settings::INITIAL_MEMBERS;
 use consensus_protocols::protocol::{Command, MAX_NODES, NodeId, NodeSet, Problem, SettingValue};
 use consensus_simulation::scenario::{Scenario, StateMachine, Verb};
@@ -31,6 +32,9 @@ pub enum CommandError {
     /// The text looks like an assignment, but would leave its variable unchanged.
     #[error("Only whole numbers count, as in x = 5, x + 1, x - 1 or x * 2.")]
     MalformedAssignment,
+    /// The text is a read or a write without a variable.
+    #[error("Name a variable, as in get x or x = 5.")]
+    MissingVariable,
     /// A membership change was sent to a protocol that has none.
     #[error("In this playground, {protocol} cannot add or remove nodes.")]
     FixedMembers { protocol: &'static str },
@@ -52,12 +56,12 @@ pub fn is_visitors(world: &World, command: Command) -> bool {
 
 /// Returns the node that a client asks first: the newest leader, the sequencer, or else the first running node.
 pub(crate) fn target(world: &World) -> NodeId {
-    target_among(world, run::running(world)).unwrap_or(NodeId(0))
+    target_among(world, world.running()).unwrap_or(NodeId(0))
 }
 
 /// Returns the node that a client asks first if it reaches only `nodes`, or `None` if none of them runs.
 pub fn target_among(world: &World, nodes: NodeSet) -> Option<NodeId> {
-    let running = run::running(world).intersection(nodes);
+    let running = world.running().intersection(nodes);
     let leader = running.iter().filter_map(|node| Some((world.leadership(node)?.epoch, node))).max();
     let sequencer = world.needed_node().filter(|node| running.contains(*node));
     leader.map(|(_, node)| node).or(sequencer).or(running.iter().next())
@@ -90,7 +94,7 @@ pub fn example(world: &World) -> String {
 /// Returns the step that sends the typed command to `node`, or by default to the node that a client asks first.
 pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb, CommandError> {
     let words: Vec<&str> = typed.split_whitespace().collect();
-    let text = if words.is_empty() { example(world) } else { words.join(" ") };
+    let mut text = if words.is_empty() { example(world) } else { words.join(" ") };
     if text.chars().count() > LONGEST || text.contains(char::is_control) {
         return Err(CommandError::InvalidText { max_chars: LONGEST });
     }
@@ -100,6 +104,7 @@ pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb
         return Err(CommandError::UnsupportedValue { allowed });
     }
     if run::problem(world) != Problem::Consensus {
+        text = spelling::standardize(&text, world.clients().machine()).ok_or(CommandError::MissingVariable)?;
         if Assignment::is_malformed(&text) {
             return Err(CommandError::MalformedAssignment);
         }

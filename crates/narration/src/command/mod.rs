@@ -16,6 +16,7 @@ pub mod cost;
 pub mod input;
 pub mod progress;
 pub mod reads;
+mod spelling;
 pub(crate) mod states;
 mod suggestions;
 mod tracker;
@@ -25,10 +26,11 @@ use crate::headline::Headline;
 use client::{Client, Sender};
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::Problem;
+use consensus_simulation::account::Observation;
 use consensus_simulation::scenario::StateMachine;
 use consensus_simulation::simulation::World;
 use consensus_views::state::origin::is_javascript;
-use consensus_views::state::run;
+use consensus_views::state::{requests, run};
 use cost::Cost;
 use progress::CommandProgress;
 use states::{AppliedCommands, NodeState};
@@ -141,22 +143,26 @@ pub fn is_followed(world: &World) -> bool {
     !is_javascript(world.scenario().protocol) && !world.network().manual()
 }
 
-/// Replaces the headline with the progress of the visitor's command. A headline about a violation is kept, and so is
-/// one about a stall while the command is incomplete.
+/// Tells the progress of the visitor's command in the first line of the headline. A violation keeps that line, and so
+/// do a change after the reply, and an election after a fault.
 pub fn report_progress(headline: &mut Headline, view: &CommandView, world: &World) {
     let Some((progress, client)) = view.progress.as_ref().zip(view.client.as_ref()) else { return };
-    if headline.broken.is_some() || (headline.stalled.is_some() && !progress.is_complete() && !view.has_answer) {
+    let last_fault = world.account().faults().next_back().map(|(event, _)| event);
+    let reply = requests::invoked_in(world, client.invoked).and_then(|operation| operation.answered);
+    let is_overtaken = match reply {
+        Some((_, reply_event, _)) => last_fault > Some(reply_event),
+        None => {
+            last_fault > Some(client.invoked) && headline.sentences().any(|said| *said == Observation::NoLeader.into())
+        }
+    };
+    if headline.broken.is_some() || is_overtaken {
         return;
     }
-    let (title, lead) = words::progress(progress, client, world);
-    headline.announcement.clone_from(&title);
-    headline.title = title;
-    headline.lead = (String::new(), lead);
-    headline.facts = Vec::new();
-    let mut suggestions = suggestions::after_completion(progress, world, client).into_iter();
-    if let Some(first) = suggestions.next() {
-        headline.suggestion = Some(first);
-        headline.second = suggestions.next();
+    let (title, detail) = words::progress(progress, client, world);
+    headline.set_first_line(title, detail);
+    let suggestions = suggestions::after_completion(progress, world, client);
+    if !suggestions.is_empty() {
+        headline.suggestions = suggestions;
     }
 }
 

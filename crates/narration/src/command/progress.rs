@@ -63,7 +63,7 @@ impl CommandProgress {
             logged,
             is_removed: was_logged && logged.is_empty() && !is_committed,
             applied,
-            lacking: run::running(world).difference(world.byzantine_nodes()).difference(applied),
+            lacking: world.running().difference(world.byzantine_nodes()).difference(applied),
             deliveries: delivery_counts.max().unwrap_or(0),
             effects: effect_counts.max().unwrap_or(0),
             is_answered: client.reply.is_some(),

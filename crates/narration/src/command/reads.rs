@@ -7,7 +7,7 @@ use consensus_protocols::protocol::{Command, NodeId};
 use consensus_simulation::properties::{Action, Reply};
 use consensus_simulation::scenario::StateMachine;
 use consensus_simulation::simulation::{ClientOperation, FIRST_ONE_SHOT, World};
-use consensus_views::assignment::Assignment;
+use consensus_views::assignment::{Assignment, is_variable};
 use consensus_views::colour;
 use consensus_views::state::names::name_commands;
 use consensus_views::state::requests;
@@ -30,8 +30,7 @@ pub struct Reading {
 
 /// Returns the variable of a command such as `get x`.
 pub(super) fn variable_in(text: &str) -> Option<&str> {
-    let name = text.strip_prefix("get ")?;
-    (name.starts_with(char::is_alphabetic) && name.chars().all(char::is_alphanumeric)).then_some(name)
+    text.strip_prefix("get ").filter(|name| is_variable(name))
 }
 
 /// Returns the variable that a command reads, or `None` if it is no read.

@@ -24,7 +24,7 @@ pub(super) fn after_completion(progress: &CommandProgress, world: &World, client
 /// Suggests rewinding the run and crashing the contacted node after it has sent its first messages, but before it
 /// replies.
 fn replay_with_crash(world: &World, client: &Client) -> Option<Suggestion> {
-    let tolerates_crash = run::taking_part(world).len() > cluster::quorum_size(world).unwrap_or(1);
+    let tolerates_crash = world.voters().len() > cluster::quorum_size(world).unwrap_or(1);
     if !run::is_log(world) || client.requests > 1 || !tolerates_crash {
         return None;
     }
@@ -43,7 +43,7 @@ fn replay_with_crash(world: &World, client: &Client) -> Option<Suggestion> {
 /// Suggests sending the racing commands to two nodes at once, unless the user has just done so.
 fn race(world: &World) -> Option<Suggestion> {
     let default_node = input::target(world);
-    let other_node = run::running(world).iter().filter(|node| *node != default_node).last()?;
+    let other_node = world.running().iter().filter(|node| *node != default_node).last()?;
     let latest_commands = input::sent(world).rev().take(RACING_COMMANDS.len()).map(|(_, text)| text);
     if latest_commands.eq(RACING_COMMANDS.into_iter().rev()) {
         return None;

@@ -198,7 +198,7 @@ fn requests_newest_first(world: &World) -> impl Iterator<Item = &ClientOperation
 /// Returns whether every honest running node has applied `commands`. Reads are exempt, because a leader can answer
 /// them without the log.
 fn are_applied_everywhere(world: &World, commands: &[Command]) -> bool {
-    let honest = run::running(world).difference(world.byzantine_nodes());
+    let honest = world.running().difference(world.byzantine_nodes());
     honest.iter().all(|node| {
         commands.iter().all(|command| world.application(node).knows(*command) || world.values().reads(command.value))
     })

@@ -14,7 +14,7 @@ use consensus_views::english::{count, have, nodes, number, short_seconds, thousa
 use consensus_views::state::run;
 
 pub const FIELD: &str = "Your command";
-pub const HINT: &str = "x = 5, x + 1, x * 2, get x, or any text";
+pub const HINT: &str = "Write with x = 5 or x + 1. Read with get x.";
 pub const WITH_SPARE_NODE: &str = "Start a run that has it as a spare node";
 pub const SEND: &str = "Send";
 pub const SINGLE_DECISION: &str = "These nodes decide one value, and keep no log of commands.";

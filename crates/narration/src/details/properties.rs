@@ -2,13 +2,11 @@
 //! the protocol's fault and timing model that the run has broken.
 
 use consensus_engine::session::Session;
-use consensus_simulation::diagnosis::Diagnosis;
+use consensus_simulation::account::{Rule, Sentence};
 use consensus_simulation::properties::{Assumption, Property, Status};
 use consensus_simulation::report;
 use consensus_simulation::simulation::{NoHonestQuorum, TooManyByzantine, World};
 use consensus_simulation::sorting::CompactSort;
-use consensus_views::claims::verdict::breach;
-use consensus_views::claims::{ByzantineClaim, Claim, Verdict};
 use consensus_views::network;
 use consensus_views::state::names::name_commands;
 use consensus_views::state::{safety, violation};
@@ -56,9 +54,9 @@ pub struct Properties {
 
 impl Properties {
     /// Returns the properties and broken assumptions at the session's current event.
-    pub fn of(session: &Session, diagnosis: Option<&Diagnosis>) -> Properties {
+    pub fn of(session: &Session) -> Properties {
         let world = session.world();
-        let properties = world.properties(diagnosis.and_then(Diagnosis::stuck_why));
+        let properties = session.properties();
         let rank = |line: &PropertyLine| match line.status {
             "violated" => 0,
             "stalled" | report::INCONCLUSIVE => 1,
@@ -128,18 +126,15 @@ fn insert_by_event(broken: &mut Vec<BrokenAssumption>, assumption: BrokenAssumpt
 
 /// Explains why the run is outside the protocol's model, or returns `None` if it is not.
 fn outside_model_notice(world: &World) -> Option<String> {
-    let statement: Claim = match violation::outside_model(world) {
-        Some(assumption) => Verdict::OutsideModel(assumption).into(),
-        None => ByzantineClaim::OutsideModel(world.too_many_byzantine()?.breach).into(),
-    };
-    Some(statement.sentence(world.scenario().protocol))
+    let rule = violation::outside_model(world).map(Rule::OutsideModel).or_else(|| Rule::too_many_byzantine(world))?;
+    Some(Sentence::Rule(rule).text(world.scenario().protocol))
 }
 
 impl BrokenAssumption {
     fn new(assumption: Assumption, at: u64, event: u32, by: String) -> BrokenAssumption {
         let sentence = assumption.sentence();
         let safety = assumption.safety();
-        BrokenAssumption { sentence, breach: breach(assumption), at, event, by, safety }
+        BrokenAssumption { sentence, breach: assumption.breach(), at, event, by, safety }
     }
 
     /// Returns the assumption broken by the first fault that suspended the model's timing bounds.
@@ -172,7 +167,7 @@ mod tests {
             "settings": {"liars": 1}, "script": [{"at_ms": 1, "do": "crash", "node": 3}], "stop": {"at_ms": 100}}"#;
         let mut session = Session::try_new(Scenario::try_from_json(file).unwrap()).unwrap();
         session.run();
-        let Properties { broken, outside, .. } = Properties::of(&session, None);
+        let Properties { broken, outside, .. } = Properties::of(&session);
         let broken: Vec<_> = broken.iter().map(|line| (line.sentence, line.at, line.safety)).collect();
         assert_eq!((broken, outside), (vec![("A quorum is honest and up.", 1000, false)], None));
     }

@@ -1,13 +1,9 @@
-//! Divides the text under a headline's title into the sentences that are shown at once, and the rest, which opens on
-//! request.
+//! Fits the text under a headline's top line into a box. What does not fit opens on request.
 
 use super::Headline;
 use consensus_views::text;
 
-/// The number of words beyond which no further sentence is shown at once.
-const MAX_WORDS: usize = 30;
-
-/// The space for the text under a title.
+/// The space for the text.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TextBox {
     pub width: f64,
@@ -16,85 +12,68 @@ pub struct TextBox {
 }
 
 impl TextBox {
-    /// Returns whether a text fits, followed by a button with the label `more` unless that is empty.
-    fn holds(self, brief: Brief<'_>, more: &str) -> bool {
-        let bold = brief.bold.split_whitespace().map(|word| text::bold(self.font).width(word));
-        let plain = brief.plain.split_whitespace().map(|word| text::regular(self.font).width(word));
+    /// Returns the number of lines that a paragraph takes, followed by a button with the label `more` unless that is
+    /// empty.
+    fn lines_of(self, bold: &str, plain: &str, more: &str) -> usize {
+        let bold = bold.split_whitespace().map(|word| text::bold(self.font).width(word));
+        let plain = plain.split_whitespace().map(|word| text::regular(self.font).width(word));
         let button = (!more.is_empty()).then(|| text::regular(self.font).width(&format!("… {more}")));
         let space = text::regular(self.font).width(" ");
-        let (mut lines, mut used) = (1, 0.0);
+        let (mut lines, mut used) = (0, f64::INFINITY);
         for width in bold.chain(plain).chain(button) {
-            if used > 0.0 && used + width > self.width {
+            if used + width > self.width {
                 lines += 1;
                 used = 0.0;
             }
             used += width + space;
         }
-        lines <= self.lines
-    }
-}
-
-/// The text under a title. `rest` is the remainder of the plain part, which is not shown at once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Brief<'a> {
-    pub bold: &'a str,
-    pub plain: &'a str,
-    pub rest: &'a str,
-}
-
-impl<'a> Brief<'a> {
-    /// Divides the text of a headline, which begins with the cause. The cause of a stall takes the bold part and one
-    /// more sentence, so these are shown at any length.
-    pub fn of(headline: &'a Headline) -> Brief<'a> {
-        let (bold, body) = &headline.lead;
-        let needs_sentence = bold.is_empty() || headline.stalled.is_some();
-        let fits = |end: usize| bold.split_whitespace().count() + body[..end].split_whitespace().count() <= MAX_WORDS;
-        let ends = sentence_ends(body).enumerate();
-        let shown = ends.take_while(|(number, end)| fits(*end) || (*number == 0 && needs_sentence));
-        let (plain, rest) = body.split_at(shown.last().map_or(0, |(_, end)| end));
-        Brief { bold, plain, rest: rest.trim_start() }
+        lines
     }
 
-    /// Returns all of a headline's text.
-    pub fn whole(headline: &'a Headline) -> Brief<'a> {
-        Brief { bold: &headline.lead.0, plain: &headline.lead.1, rest: "" }
-    }
-
-    /// Shortens this part of a headline until it fits beside the button `more`: by whole sentences as long as one is
-    /// left, and the cause of a stall, and otherwise by words.
-    pub fn within(self, headline: &'a Headline, text_box: TextBox, more: &str) -> Brief<'a> {
-        if text_box.holds(self, if self.rest.is_empty() { "" } else { more }) {
-            return self;
-        }
-        let (bold, body) = &headline.lead;
-        let plain_up_to = |end: usize| Brief { bold, plain: &body[..end], rest: body[end..].trim_start() };
-        let word_ends = |text: &'a str| text.match_indices(' ').map(|(at, _)| at).rev();
-        let needs_sentence = bold.is_empty() || headline.stalled.is_some();
-
-        let mut sentences = Vec::from_iter(sentence_ends(self.plain));
-        sentences.reverse();
-        let words = word_ends(self.plain).filter(|_| needs_sentence);
-        let shorter_plain = sentences.into_iter().chain(words).chain([0]).map(plain_up_to);
-        let shorter_bold = word_ends(self.bold).map(|end| Brief { bold: &bold[..end], plain: "", rest: body });
+    /// Returns as many words of a paragraph as fit into `lines` with the button.
+    fn shorten(self, bold: &str, plain: &str, more: &str, lines: usize) -> (String, String) {
+        let prefixes = |text: &str| Vec::from_iter(text.match_indices(' ').map(|(end, _)| end).chain([text.len()]));
+        let shorter_plain = prefixes(plain).into_iter().rev().map(|end| (bold, &plain[..end]));
+        let shorter_bold = prefixes(bold).into_iter().rev().map(|end| (&bold[..end], ""));
         let mut candidates = shorter_plain.chain(shorter_bold);
-        candidates.find(|brief| text_box.holds(*brief, more)).unwrap_or(Brief { bold: "", plain: "", rest: body })
-    }
-
-    /// Returns whether the shown text stops in the middle of a sentence.
-    pub fn ends_mid_sentence(self) -> bool {
-        let shown = if self.plain.is_empty() { self.bold } else { self.plain };
-        !shown.is_empty() && !shown.trim_end_matches(['”', ')', ' ']).ends_with(['.', '?', '!'])
+        let (bold, plain) =
+            candidates.find(|(bold, plain)| self.lines_of(bold, plain, more) <= lines).unwrap_or_default();
+        (bold.to_owned(), plain.to_owned())
     }
 }
 
-/// Returns the offset after each sentence. A full stop within a quotation or after an abbreviation ends none.
-fn sentence_ends(text: &str) -> impl Iterator<Item = usize> {
-    let is_end = |end: &usize| {
-        let (before, after) = text.split_at(*end);
-        let word = before.rsplit([' ', '(']).next().unwrap_or_default().to_lowercase();
-        let is_abbreviation = ["e.g.", "i.e.", "cf.", "vs.", "fig.", "al.", "no."].contains(&word.as_str());
-        let is_quoted = before.matches('“').count() > before.matches('”').count();
-        after.starts_with(' ') && !is_abbreviation && !is_quoted
-    };
-    text.match_indices(['.', '?', '!']).map(|(at, _)| at + 1).filter(is_end).chain([text.len()])
+/// The text under the top line, in two paragraphs: `bold` and `detail`, and then `status`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Brief {
+    /// The title, if a heading has taken the top line.
+    pub bold: String,
+    pub detail: String,
+    pub status: String,
+}
+
+impl Brief {
+    /// Returns all of a headline's text under its top line.
+    pub fn whole(headline: &Headline) -> Brief {
+        Brief {
+            bold: if headline.heading.is_empty() { String::new() } else { headline.title.clone() },
+            detail: headline.detail.clone(),
+            status: Vec::from_iter(headline.status.iter().map(|(_, text)| text.as_str())).join(" "),
+        }
+    }
+
+    /// Shortens the text until it fits beside the button `more`. If both paragraphs are long, they share the lines.
+    pub fn within(&self, text_box: TextBox, more: &str) -> Brief {
+        let first_lines = text_box.lines_of(&self.bold, &self.detail, "");
+        let status_lines = text_box.lines_of("", &self.status, "");
+        if first_lines + status_lines <= text_box.lines {
+            return self.clone();
+        }
+        let share = first_lines.min(text_box.lines.saturating_sub(status_lines).max(text_box.lines / 2));
+        let is_first_whole = share == first_lines;
+        let (bold, detail) = text_box.shorten(&self.bold, &self.detail, if is_first_whole { "" } else { more }, share);
+        let (_, status) =
+            text_box.shorten("", &self.status, if is_first_whole { more } else { "…" }, text_box.lines - share);
+        let is_status_whole = !is_first_whole && status_lines + share <= text_box.lines;
+        Brief { bold, detail, status: if is_status_whole { self.status.clone() } else { status } }
+    }
 }

@@ -1,8 +1,46 @@
-//! The labels of the buttons and key figures in the headline, the text above the nodes. The headline's sentences are
-//! defined with the [claims](consensus_views::claims).
+//! The headline's own text: its introductions, errors and buttons. The status has [templates of its
+//! own](consensus_simulation::account::Sentence).
 
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
-use consensus_views::english::nodes;
+use consensus_simulation::simulation::World;
+use consensus_views::english::{count, nodes, short_seconds, upper};
+use consensus_views::perspective::LastSeen;
+
+pub(super) const FAILED: &str = "The program has stopped with an error.";
+pub(super) const UNMET: &str = "This is not what the scenario expects.";
+
+/// Returns the title of a run in which nothing worth telling has happened.
+pub(super) fn introduction(world: &World) -> String {
+    let nodes = upper(&count(world.members().len(), "node", "nodes"));
+    match world.scenario().protocol.problem {
+        Problem::Replication if world.account().faults().next().is_some() => format!("{nodes}, one log."),
+        Problem::Replication => format!("{nodes}, one log. Try to break it."),
+        Problem::Consensus => format!("{nodes}, one value to agree on."),
+        Problem::Broadcast => format!("{nodes}, many messages. In which order?"),
+    }
+}
+
+/// Returns a message of the engine as a sentence.
+pub(super) fn as_sentence(message: &str) -> String {
+    format!("{}.", upper(message.trim_end_matches('.')))
+}
+
+pub(super) fn knows(viewer: NodeId) -> String {
+    format!("This is all that {viewer} can know.")
+}
+
+/// Says how long ago a message of each other node has arrived.
+pub(super) fn last_heard(others: &[(NodeId, LastSeen)]) -> String {
+    let describe = |(node, seen): &(NodeId, LastSeen)| match seen {
+        LastSeen::Ago(ms) => format!("{node} {} ago", short_seconds(ms * 1000)),
+        LastSeen::Never => format!("{node} never"),
+        LastSeen::Now => node.to_string(),
+    };
+    let others = Vec::from_iter(others.iter().map(describe)).join(", ");
+    format!(
+        "Last heard from: {others}. Each row shows the newest known state and its age, including news via other nodes."
+    )
+}
 
 /// The button that goes back to the crash after which nothing can be repaired.
 pub(crate) const BEFORE_CRASH: &str = "Go back to before the last crash";
@@ -20,14 +58,6 @@ pub const RESTORED: &str = "The same steps with the rule";
 pub(crate) const LESSON: &str = "Find out why, in a lesson";
 /// The button that opens the list of scenarios.
 pub(crate) const MORE: &str = "See what else can go wrong";
-/// The caption of the message count while an adversary keeps Paxos from deciding.
-pub(crate) const DELIVERED: &str = "messages delivered, none lost";
-/// The caption of the ballot count while an adversary keeps Paxos from deciding.
-pub(crate) const ATTEMPTS: &str = "ballots so far, no decision";
-/// The caption of two values that can still be decided.
-pub(crate) const BOTH_POSSIBLE: &str = "both values are still possible";
-/// The caption of three or more values that can still be decided.
-pub(crate) const POSSIBLE: &str = "all of these are still possible";
 /// The button that takes over from the adversary and lets Paxos decide.
 pub(crate) const FINISH: &str = "Give one proposer time to finish";
 /// Replaces [`FINISH`] if the run is too close to its event limit.
@@ -81,4 +111,14 @@ pub fn propose(problem: Problem, node: NodeId, value: &str) -> String {
         Problem::Broadcast => format!("Let {node} broadcast a message"),
         Problem::Consensus | Problem::Replication => format!("Let {node} propose {value}"),
     }
+}
+
+/// Returns the label of the button that replays a ballot in which `proposer` ignores the promises.
+pub(super) fn insist(proposer: NodeId, value: &str) -> String {
+    format!("Let {proposer} insist on {value}")
+}
+
+/// Returns the label of the button that fires a timer.
+pub(super) fn fire(node: NodeId, timer: &str) -> String {
+    format!("Fire {node}’s {timer} timer")
 }

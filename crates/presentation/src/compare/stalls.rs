@@ -4,12 +4,10 @@
 //! For example, a stall after the leader crashes may have a `NoLeader` spell during the election, and then an
 //! `Uncommitted` spell while the new leader replicates its entries.
 
-use consensus_protocols::protocol::{LivenessCondition, NodeId};
-use consensus_simulation::diagnosis::diagnose;
-use consensus_simulation::diagnosis::stall::{self, Progress, RootCause, StallWatch};
+use consensus_protocols::protocol::{LivenessCondition, NodeId, Problem};
+use consensus_simulation::account::{self, Change, Experiment, Observation, Outcome, Sentence};
+use consensus_simulation::diagnosis::stall::{self, Progress, StallWatch};
 use consensus_simulation::simulation::World;
-use consensus_views::setup::setting_words::with_labels;
-use consensus_views::state::run;
 
 /// An interval in which a run commits nothing.
 #[derive(Clone, Debug, PartialEq)]
@@ -67,12 +65,16 @@ pub enum Reason {
 impl Reason {
     /// Returns the cause of `stall`, or the state of the leader if the pause has no lasting cause.
     fn of(world: &World, stall: Option<stall::Stall>) -> Reason {
-        match stall.map(|stall| (stall.cause, stall.explanation.reason)) {
-            Some((RootCause::Blocked(proof), _)) => Reason::Stuck(proof.why),
-            Some((RootCause::Adversary, _)) => Reason::Adversary,
-            Some((RootCause::Unstable, _)) => Reason::Unstable,
-            Some((_, text)) if !text.is_empty() => Reason::Found(with_labels(&text, world.scenario().protocol)),
-            _ if world.network().adversarial() => Reason::Adversary,
+        let is_delayed = world.scenario().protocol.problem == Problem::Broadcast && world.scenario().nodes > 1;
+        let stall = stall.filter(|stall| stall.progress != Progress::Unknown);
+        let first_change = stall.as_ref().and_then(|stall| stall.repairs.first()?.experiment.changes.first());
+        match (&stall, first_change) {
+            (Some(stall), _) if stall.diagnosis.stuck => Reason::Stuck(describe(world, stall)),
+            (_, Some(Change::StopAdversary)) => Reason::Adversary,
+            (_, Some(Change::EndLateness)) if world.is_unstable() => Reason::Unstable,
+            (Some(stall), _) if !describe(world, stall).is_empty() => Reason::Found(describe(world, stall)),
+            _ if world.network().adversarial() || (is_delayed && world.has_unbounded_adversary()) => Reason::Adversary,
+            _ if is_delayed && world.is_unstable() => Reason::Unstable,
             _ => Reason::of_leader(world),
         }
     }
@@ -83,8 +85,8 @@ impl Reason {
             let second_twin = world.cluster().second_summary(node).map(|(summary, _)| summary);
             world.cluster().summary(node).into_iter().chain(second_twin).map(move |summary| (node, summary))
         };
-        let leaders = run::running(world).iter().flat_map(summaries).filter(|(_, summary)| summary.leads);
-        let has_quorum = |node| world.network().neighbors(node, run::taking_part(world)).len() >= world.quorum();
+        let leaders = world.running().iter().flat_map(summaries).filter(|(_, summary)| summary.leads);
+        let has_quorum = |node| world.network().neighbors(node, world.voters()).len() >= world.quorum();
         let Some((leader, state)) = leaders.max_by_key(|(_, summary)| summary.epoch) else {
             return Reason::without_leader(world);
         };
@@ -110,6 +112,20 @@ impl Reason {
             Reason::NoLeader
         }
     }
+}
+
+/// Names the faults of a stall, with its proof or the experiment that has ended it. The text has no measured figures,
+/// because a new text begins a new spell.
+fn describe(world: &World, stall: &stall::Stall) -> String {
+    let mut sentences = account::status(world, world.now(), Vec::new(), &stall.diagnosis.evidence);
+    sentences.retain(|sentence| {
+        matches!(sentence, Sentence::Fault(_) | Sentence::Rule(_) | Sentence::Observation(Observation::Recovering(_)))
+    });
+    let repair = stall.repairs.first().filter(|_| !stall.diagnosis.stuck).map(|repair| {
+        Sentence::Experiment(Experiment { changes: repair.experiment.changes.clone(), outcome: Outcome::Resumed })
+    });
+    sentences.extend(repair);
+    account::text(&sentences, world.scenario().protocol)
 }
 
 /// The minimum time between two polls of a run.
@@ -153,7 +169,7 @@ impl StallObserver {
 
     /// Extends the last spell to `now`, and starts a new spell if the reason has changed.
     fn record(&mut self, world: &World, now: u64) {
-        let stall = self.watch.stall(world, diagnose(world).as_ref());
+        let stall = self.watch.stall(world);
         self.is_stalled = stall.as_ref().is_some_and(|stall| stall.progress == Progress::Stalled);
         let reason = Reason::of(world, stall);
         let event = world.events();

@@ -11,10 +11,8 @@ use consensus_protocols::protocol::known_settings::PRE_VOTE;
 use consensus_protocols::protocol::{NodeSet, SettingValue};
 use consensus_simulation::scenario::{Action, Verb};
 use consensus_simulation::simulation::{EventKind, World};
-use consensus_views::interventions;
 use consensus_views::network::steps;
 use consensus_views::setup::restart;
-use consensus_views::state::run;
 pub use repairs::{Repair, repairs};
 
 /// The buttons at one moment.
@@ -34,9 +32,10 @@ pub struct Controls {
 impl Controls {
     /// Returns the buttons for a world and its headline.
     pub fn of(world: &World, headline: &Headline) -> Controls {
-        let offered = headline.suggestion.iter().chain(&headline.second).cloned();
+        let offered = headline.suggestions.iter().cloned();
         let (disturbing, mut suggestions): (Vec<_>, Vec<_>) = offered.partition(Suggestion::disturbs_network);
-        if let Some(replay) = replay_with_pre_vote(world) {
+        let has_replay = suggestions.iter().any(|suggestion| matches!(suggestion.what, Try::Replay(_)));
+        if !has_replay && let Some(replay) = replay_with_pre_vote(world) {
             suggestions.truncate(1);
             suggestions.push(replay);
         }
@@ -58,13 +57,12 @@ fn replay_with_pre_vote(world: &World) -> Option<Suggestion> {
     if !world.scenario().settings.contains(&(PRE_VOTE, SettingValue::Flag(false))) || world.network().manual() {
         return None;
     }
-    let (_, cut) =
-        run::faults(world).max_by_key(|(event, _)| *event).filter(|(_, fault)| fault.kind == EventKind::Cut)?;
+    let (_, cut) = world.account().faults().next_back().filter(|(_, fault)| fault.kind == EventKind::Cut)?;
     let deposed = world.leaderships().iter().rfind(|leadership| leadership.from < cut.at)?;
     let reached = world.network().neighbors(deposed.node, world.up());
     let is_needless = deposed.to? > cut.at && reached.len() >= world.quorum() && reached != world.up();
     let setting = (PRE_VOTE, SettingValue::Flag(true));
-    is_needless.then(|| Suggestion::new(interventions::replay(&[setting]), Try::RestartWith(setting)))
+    is_needless.then(|| Suggestion::new(words::REPLAY_WITH_PRE_VOTE, Try::RestartWith(setting)))
 }
 
 /// Returns the step that makes the network unstable or adds an adversary, if it is possible.

@@ -82,8 +82,7 @@ fn resume_nodes(world: &World) -> Option<Repair> {
 }
 
 fn restart_nodes(world: &World) -> Option<Repair> {
-    let crashed: NodeSet =
-        run::nodes(world).filter(|node| world.started(*node) && !world.up().contains(*node)).collect();
+    let crashed = run::crashed(world);
     let restart = |node| Action::Step(Verb::Restart { node, disk_lost: false });
     Repair::new(words::for_nodes("Restart", crashed), crashed.iter().map(restart))
 }

@@ -22,7 +22,6 @@ pub(crate) const NO_TAKE_OVER: &str =
     "In a synchronous network, no message may wait longer than Δ. Choose another network to take over.";
 pub const START_BLANK: &str = "Start from empty logs";
 pub(super) const STOP_DRIFT: &str = "Stop the clock drift";
-pub(crate) const REPLAY_REPAIRED: &str = "Replay with these faults repaired";
 
 // What the Undo button calls the changes that replace the whole run.
 pub(crate) const REPLAYED_FAULTS: &str = "replay the faults";
@@ -133,3 +132,5 @@ pub fn byzantine_note(protocol: &ProtocolInfo) -> String {
 pub fn make_honest(byzantine: NodeSet) -> String {
     format!("{} honest", for_nodes("Make", byzantine))
 }
+
+pub(crate) const REPLAY_WITH_PRE_VOTE: &str = "Replay with pre-vote";

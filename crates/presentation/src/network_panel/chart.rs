@@ -113,7 +113,7 @@ fn timeouts(world: &World) -> Vec<Timeout> {
     let mut timeouts = vec![first];
     let mut by_node = vec![first; world.scenario().nodes.into()];
     let mut up: NodeSet = run::nodes(world).collect();
-    let mut faults = run::faults(world).map(|(_, fault)| fault).peekable();
+    let mut faults = world.account().faults().map(|(_, fault)| fault).peekable();
     for change in world.timeout_changes() {
         while let Some(fault) = faults.next_if(|fault| fault.at <= change.at) {
             if fault.kind == EventKind::Crash {

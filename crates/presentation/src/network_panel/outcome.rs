@@ -1,10 +1,10 @@
 //! Measures what a setting of the dials achieves, and what it costs. All times are in µs.
 
-use crate::timeline::curve::StoryCache;
-use crate::timeline::outages;
+use crate::timeline::curve::commit_steps;
 use consensus_engine::session::Session;
+use consensus_simulation::account::outages;
 use consensus_simulation::scenario::{Action, LEADER, Scenario, Verb};
-use consensus_simulation::simulation::{EventKind, LeadershipInterval, Milestone, MilestoneKind, World};
+use consensus_simulation::simulation::{EventKind, LeadershipInterval, World};
 use consensus_views::setup::steps_with_times;
 
 /// How far a replaced run is continued, so that the comparison goes on while its replay plays.
@@ -32,7 +32,7 @@ impl Baseline {
         let mut continued = session.clone();
         continued.play(shown + CONTINUATION_US, MAX_CONTINUATION_EVENTS);
         Baseline {
-            steps: StoryCache::default().steps(&continued).to_vec(),
+            steps: commit_steps(continued.head()).collect(),
             scenario: session.scenario().clone(),
             end: continued.world().now().max(shown),
             failover: Failover::of(continued.world()),
@@ -60,19 +60,19 @@ impl Baseline {
     /// Returns how many commands `replay` and this run have committed by the time `at`.
     pub(super) fn counts(&self, replay: &Session, at: u64) -> [u64; 2] {
         let count = |steps: &[(u64, u64)]| steps.iter().rfind(|(time, _)| *time <= at).map_or(0, |(_, count)| *count);
-        [count(StoryCache::default().steps(replay)), count(&self.steps)]
+        [replay.head().account().commit_by(at).map_or(0, |commit| commit.commands.into()), count(&self.steps)]
     }
 }
 
 /// Returns the mean time from request to reply of the last commands that were sent under the present delays.
 pub(super) fn recent_latency(world: &World) -> Option<u64> {
     let trace = world.trace();
-    let mut milestones = trace.milestones.iter().rev().map(|milestone| &trace.events[milestone.event as usize]);
-    let stabilized = milestones.find(|event| matches!(event.kind, EventKind::Stabilize | EventKind::Destabilize));
+    let mut faults = world.account().faults().rev().map(|(_, fault)| fault);
+    let stabilized = faults.find(|event| matches!(event.kind, EventKind::Stabilize | EventKind::Destabilize));
     // In the asynchronous model, a new delay is no milestone.
     let intervened =
         world.interventions().last().and_then(|intervention| trace.events.get(intervention.event as usize));
-    let since = stabilized.into_iter().chain(intervened).map(|event| event.at).max().unwrap_or(0);
+    let since = stabilized.into_iter().chain(intervened.copied()).map(|event| event.at).max().unwrap_or(0);
     let operations = world.clients().history().iter().rev().take_while(|operation| operation.invoked.0 >= since);
     let latencies = operations.filter_map(|operation| Some(operation.answered?.0 - operation.invoked.0));
     let latencies: Vec<u64> = latencies.take(RECENT_COMMANDS).collect();
@@ -105,8 +105,10 @@ impl Failover {
         let next_commit = successor.and_then(|_| first_commit(world, elected_at));
         let until = next_commit.unwrap_or(world.now());
         // The timeline does not mark a very short failover.
-        let outages = outages::between(world, last_commit(world, elected_at), until);
-        let outage = outages.into_iter().rfind(|outage| outage.to >= elected_at);
+        let outage = outages(world, world.now())
+            .take_while(|outage| outage.to >= elected_at)
+            .last()
+            .filter(|outage| outage.from <= until);
         let (from, to) = outage.map_or((crashed_at, until), |outage| (outage.from.max(crashed_at), outage.to));
         let has_ended = next_commit.is_some() || to < until;
         Some(if has_ended { Failover::Took(to - from) } else { Failover::PendingSince(from) })
@@ -130,21 +132,5 @@ fn crash_time(world: &World, leadership: &LeadershipInterval) -> Option<u64> {
 
 /// Returns the time of the first commit at or after `from`.
 pub(super) fn first_commit(world: &World, from: u64) -> Option<u64> {
-    (milestones_before(world, from)..world.trace().milestones.len()).find_map(|index| commit_time(world, index))
-}
-
-/// Returns the time of the last commit before `time`, or 0 if there is none.
-fn last_commit(world: &World, time: u64) -> u64 {
-    (0..milestones_before(world, time)).rev().find_map(|index| commit_time(world, index)).unwrap_or(0)
-}
-
-fn milestones_before(world: &World, time: u64) -> usize {
-    let trace = world.trace();
-    trace.milestones.partition_point(|milestone| trace.events[milestone.event as usize].at < time)
-}
-
-/// Returns the time of the milestone with this index, if it is a commit.
-fn commit_time(world: &World, index: usize) -> Option<u64> {
-    let Milestone { kind, event, .. } = world.trace().milestones[index];
-    matches!(kind, MilestoneKind::Delivered { .. }).then(|| world.trace().events[event as usize].at)
+    world.account().commit_from(from).map(|commit| commit.first.at)
 }

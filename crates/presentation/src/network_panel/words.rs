@@ -107,7 +107,7 @@ pub fn failover(failover: Failover, now_us: u64, baseline: Option<&Baseline>) ->
 
 /// Says how far a run has come, and how long its last commands took.
 pub fn progress(world: &World, chart: &ProgressChart) -> String {
-    let count = timeline::words::count(chart.problem, chart.count);
+    let count = timeline::words::count(chart);
     let latency = if chart.problem == Problem::Replication { outcome::recent_latency(world) } else { None };
     let latency = latency.map(|us| format!(" The last ones took {} on average.", duration(us))).unwrap_or_default();
     format!("At {}: {count}.{latency}", duration(chart.now))

@@ -2,7 +2,7 @@
 //! a lesson exactly once.
 //!
 //! - While the run moves beat by beat, each beat is announced with its explanation.
-//! - If the screen has no headline, or the visitor delivers messages by hand, the titles of the elapsed beats and any
+//! - If the screen has no headline, the titles of the elapsed beats and any
 //!   chosen value are announced in batches. A batch is due when playback pauses or waits for the visitor, when a task
 //!   is done, and after a fault, an election or a violation.
 //! - Otherwise the headline is announced whenever it changes.
@@ -13,7 +13,7 @@ use super::Player;
 use crate::view::View;
 use consensus_narration::beats::{self, Beat, BeatClaim};
 use consensus_narration::headline::Headline;
-use consensus_simulation::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_simulation::simulation::World;
 use consensus_views::protocols::paxos;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::run;
@@ -98,13 +98,13 @@ impl Announcer {
         let has_headline = self.has_headline;
         let has_jumped = self.run.as_ref().is_none_or(|announced| world.events() < announced.examined);
         let announced = self.run.get_or_insert_default();
-        let old_headline = std::mem::replace(&mut announced.headline, headline.announcement.clone());
+        let old_headline = std::mem::replace(&mut announced.headline, headline.announcement());
         let old_beat = announced.beat;
         let task_changed = announced.conditions_met != view.held;
         announced.conditions_met.clone_from(&view.held);
         announced.beat = player.narrated_beats().last().map(|beat| (player.narrated_beats().len(), beat.events.end));
 
-        let announces_batches = player.narrator.is_none() && announces_batches(player, has_headline);
+        let announces_batches = player.narrator.is_none() && !has_headline && announces_batches(player);
         if has_jumped || !announces_batches {
             announced.skip_to_present(world, view);
         }
@@ -117,14 +117,10 @@ impl Announcer {
             };
         }
 
-        let is_due = announced.is_batch_due(player, task_changed);
-        let mut news = if is_due { announced.take_batch(player, view, has_headline) } else { Vec::new() };
-
-        let needs_headline = !announces_batches || has_jumped || headline.broken.is_some();
-        if has_headline && needs_headline && announced.headline != old_headline {
-            news.push(Announcement { text: announced.headline.clone(), by_author: player.shows_caption() });
+        if has_headline && announced.headline != old_headline {
+            return vec![Announcement { text: announced.headline.clone(), by_author: player.shows_caption() }];
         }
-        news
+        if announced.is_batch_due(player, task_changed) { announced.take_batch(player, view) } else { Vec::new() }
     }
 }
 
@@ -148,19 +144,21 @@ impl Announced {
 
     /// Returns the titles of the beats since the last batch, and marks them as announced. If a manual delivery
     /// completed no beat, the arrival itself is announced, so that the visitor still gets feedback.
-    fn take_batch(&mut self, player: &Player, view: &View, has_headline: bool) -> Vec<Announcement> {
+    fn take_batch(&mut self, player: &Player, view: &View) -> Vec<Announcement> {
         let world = player.session.world();
         let first_event = self.examined;
-        let mut beats = self.take_pending_beats(player);
+        let beats = self.take_pending_beats(player);
         let election = unannounced_election(world, first_event, &beats);
         let chosen = if self.has_chosen { None } else { chosen_value(view) };
         self.has_chosen |= chosen.is_some();
         if beats.is_empty() && election.is_none() && world.network().manual() {
-            return arrivals(world, first_event).into_iter().chain(chosen).map(Announcement::new).collect();
+            return beats::words::actions::arrivals(world, first_event)
+                .into_iter()
+                .chain(chosen)
+                .map(Announcement::new)
+                .collect();
         }
 
-        // The headline announces a violation.
-        beats.retain(|beat| !(has_headline && matches!(beat.claim, BeatClaim::Violated { .. })));
         let mut titles: Vec<String> = beats.iter().map(short_text).collect();
         if let Some(chosen) = chosen {
             let first_decision = beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Delivered { .. }));
@@ -227,8 +225,7 @@ fn full_text(beat: &Beat) -> String {
 /// Returns the title for an election at or after `first_event` that `beats` do not include. An election's beat ends
 /// only when the leader has written to its disk, but a lesson stops at the election itself.
 fn unannounced_election(world: &World, first_event: u32, beats: &[Beat]) -> Option<String> {
-    let mut recent = world.trace().milestones.iter().rev().take_while(|milestone| milestone.event >= first_event);
-    let elected = recent.find(|milestone| matches!(milestone.kind, MilestoneKind::Elected { .. }))?;
+    let elected = world.account().victories().last().filter(|victory| victory.event >= first_event)?;
     let covers_election = |beat: &Beat| {
         beat.events.end > elected.event && matches!(beat.claim, BeatClaim::Leads { .. } | BeatClaim::Folded(_))
     };
@@ -238,18 +235,14 @@ fn unannounced_election(world: &World, first_event: u32, beats: &[Beat]) -> Opti
 
 /// Returns whether elapsed beats are announced in batches. They never are from one node's perspective, where they would
 /// reveal what it cannot know, or for a user-written protocol, whose events are too slow to replay.
-fn announces_batches(player: &Player, has_headline: bool) -> bool {
-    let network = player.session.world().network();
-    player.perspective().is_none()
-        && player.session.scenario().protocol.source().is_none()
-        && (!has_headline || (network.manual() && !network.adversarial()))
+fn announces_batches(player: &Player) -> bool {
+    player.perspective().is_none() && player.session.scenario().protocol.source().is_none()
 }
 
-/// Returns whether there has been a fault, an election or a violation at or after `first_event`. Always returns false
+/// Returns whether there has been a turning point, such as a fault or an election, at or after `first_event`. Always returns false
 /// under an adversary, where elections are routine.
 fn has_notable_event(world: &World, first_event: u32) -> bool {
-    let mut recent = world.trace().milestones.iter().rev().take_while(|milestone| milestone.event >= first_event);
-    !world.network().adversarial() && recent.any(|milestone| !matches!(milestone.kind, MilestoneKind::Delivered { .. }))
+    !world.network().adversarial() && world.account().last_turning_point() >= Some(first_event)
 }
 
 /// Returns whether the visitor's last manual action has had all its effects. The run may still be playing: messages
@@ -273,28 +266,9 @@ fn announce_beat(beat: &Beat, headline: Option<&Headline>) -> Vec<Announcement> 
     let concludes = matches!(beat.claim, BeatClaim::Violated { .. } | BeatClaim::Ended);
     match headline {
         _ if beat.own_words => vec![Announcement::new(beat.title()), Announcement::authored(beat.details())],
-        Some(Headline { title, lead: (emphasis, body), stalled, .. })
-            if concludes || (beat.folded && stalled.is_some()) =>
-        {
-            let details = format!("{emphasis} {body}");
-            vec![Announcement::new(format!("{title} {}", details.trim()))]
+        Some(headline) if concludes || (beat.folded && headline.stall.is_some()) => {
+            vec![Announcement::new(headline.text())]
         }
         _ => vec![Announcement::new(full_text(beat))],
     }
-}
-
-/// Describes the messages that arrived or were lost at or after `first_event`, as feedback on a manual delivery.
-fn arrivals(world: &World, first_event: u32) -> Option<String> {
-    let of_kind = |kind: EventKind| -> Vec<&Event> {
-        let events = (first_event..world.events()).filter_map(|event| world.trace().events.get(event as usize));
-        events.filter(|event| event.kind == kind && event.node != event.peer).collect()
-    };
-    let name = |event: &Event| Some(world.scenario().protocol.message_kinds().get(usize::from(event.aux))?.name);
-    Some(match (&of_kind(EventKind::Arrive)[..], &of_kind(EventKind::Lose)[..]) {
-        ([], []) => return None,
-        ([], [lost]) => format!("{} from {} does not reach {}.", name(lost)?, lost.peer, lost.node),
-        ([], lost) => format!("{} messages are lost.", lost.len()),
-        ([one], _) => format!("{} receives {} from {}.", one.node, name(one)?, one.peer),
-        (arrived, _) => format!("{} messages arrive.", arrived.len()),
-    })
 }

@@ -103,11 +103,13 @@ impl Player {
         let text = captions[..reached].last().map_or("", |caption| &caption.text);
         let number =
             if reached > 0 && captions.len() > 1 { format!("{reached}/{}", captions.len()) } else { String::new() };
-        headline.title = if scenario.title.is_empty() { scenario.protocol.title } else { &scenario.title }.to_owned();
-        headline.lead = (number, text.to_owned());
-        headline.announcement = text.to_owned();
-        headline.facts.clear();
-        headline.suggestion = None;
-        headline.second = None;
+        let heading = if scenario.title.is_empty() { scenario.protocol.title } else { &scenario.title };
+        *headline = Headline {
+            heading: heading.to_owned(),
+            title: number,
+            detail: text.to_owned(),
+            broken: headline.broken,
+            ..Headline::default()
+        };
     }
 }

@@ -2,9 +2,7 @@
 //!
 //! A change is either a group of *interventions*, such as crashes, or a *revision*, which replaces the scenario itself.
 
-pub use super::replay::{
-    StallReplay, begin_stall_replay, continue_replay, is_replaying, open_stall_replay, restart_with, stall_replays,
-};
+pub use super::replay::{begin_stall_replay, continue_replay, is_replaying, restart_with};
 
 use super::replay::PendingReplay;
 use super::{Player, StartError};
@@ -17,7 +15,6 @@ use consensus_simulation::scenario::{Action, Intervention, Model, Recording, Sce
 use consensus_simulation::simulation::{EventKind, World};
 use consensus_simulation::sorting::CompactSort;
 use consensus_views::setup::{self, OPENING_US, restart};
-use consensus_views::state::run;
 use std::cmp::Reverse;
 use std::convert::Infallible;
 use std::rc::Rc;
@@ -261,7 +258,8 @@ pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
 fn with_last_crash_restarted_first(world: &World, actions: &[Action]) -> Vec<Action> {
     let crash_event = |action: &Action| {
         let Action::Step(Verb::Restart { node, .. }) = action else { return None };
-        let crashes = run::faults(world).filter(|(_, fault)| fault.kind == EventKind::Crash && fault.node == *node);
+        let crashes =
+            world.account().faults().filter(|(_, fault)| fault.kind == EventKind::Crash && fault.node == *node);
         crashes.map(|(event, _)| event).max()
     };
     let mut ordered = actions.to_vec();
@@ -271,10 +269,12 @@ fn with_last_crash_restarted_first(world: &World, actions: &[Action]) -> Vec<Act
     ordered
 }
 
-/// Returns the label of the button that undoes the last change, or `None` if there is no change.
+/// Returns the label of the button that undoes the last change, or `None` if there is no change or it is still to come.
 pub fn undo_label(player: &Player) -> Option<String> {
+    let made = player.session.interventions().len();
     let description = match player.last_change()? {
         LastChange::Revision(revision) => revision.description.to_owned(),
+        LastChange::Interventions(_) if player.session.world().interventions().len() < made => return None,
         LastChange::Interventions(group) => match player.last_group().and_then(|group| group.description) {
             Some(description) => description.to_owned(),
             None => words::change(

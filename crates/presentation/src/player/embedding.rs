@@ -5,7 +5,6 @@ use consensus_engine::session::Session;
 use consensus_narration::headline::Headline;
 use consensus_simulation::scenario::{Recording, link};
 use consensus_simulation::simulation::World;
-use consensus_views::claims::{Claim, LogClaim};
 use consensus_views::setup::restart;
 
 /// The time after the last fault within which a run shows its outcome, µs.
@@ -16,22 +15,14 @@ const MAX_OUTCOME_EVENTS: u32 = 50_000;
 /// faults of its own.
 pub fn figure_headline(player: &Player, headline: &Headline, heading: Option<&str>) -> Headline {
     let scenario = player.session.scenario();
-    let is_opening = matches!(headline.summary.title[..], [Claim::Log(LogClaim::Opening(_))])
-        && player.narrated_beats().is_empty()
-        && player.commands.progress.is_none();
     let mut figure = headline.clone();
-    if let Some(heading) = heading {
-        if !is_opening && headline.title != scenario.title && player.captions().is_empty() {
-            let (emphasis, body) = &headline.lead;
-            figure.lead = (headline.title.clone(), format!("{emphasis} {body}").trim().to_owned());
+    let has_faults = has_steps_left(&player.session) || restart::has_faults(scenario);
+    match heading {
+        Some(heading) => figure.set_heading(heading),
+        None if figure.is_introduction && figure.heading.is_empty() && has_faults => {
+            figure.title = format!("{}: see what happens next.", scenario.protocol.title);
         }
-        figure.title = heading.to_owned();
-    } else if is_opening
-        && player.captions().is_empty()
-        && scenario.title.is_empty()
-        && (has_steps_left(&player.session) || restart::has_faults(scenario))
-    {
-        figure.title = format!("{}: see what happens next.", scenario.protocol.title);
+        None => {}
     }
     figure
 }

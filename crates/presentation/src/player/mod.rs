@@ -39,7 +39,6 @@ pub use narrator::BeatBookmark;
 pub use planning::Planning;
 pub use stall::{continue_examining_stall, is_examining_stall};
 
-use crate::timeline::outages::{self, Outage};
 use crate::view::{View, ViewCache, ViewOptions};
 use ahead::Ahead;
 pub use algorithm::LineFound;
@@ -48,8 +47,9 @@ use consensus_engine::learning::Challenge;
 use consensus_engine::session::Session;
 use consensus_narration::command::{CommandView, CommandViewBuilder};
 use consensus_narration::details::Details;
-use consensus_narration::{beats, moment};
+use consensus_narration::moment;
 use consensus_protocols::protocol::{NodeId, Problem, SettingsError};
+use consensus_simulation::account::{Outage, outages};
 use consensus_simulation::scenario::{Action, Recording, RecordingError, Scenario, Scheduler, bounds, link};
 use consensus_simulation::simulation::World;
 use consensus_views::protocols::logs::overview::Overview;
@@ -75,6 +75,9 @@ const BEGINNING_COMMANDS: u64 = 5;
 const BEGINNING_US: u64 = 3_000_000;
 /// The minimum time for which a run continues after an intervention, so that its consequences can be seen, µs.
 const EXTENSION_US: u64 = 10_000_000;
+
+/// The number of most recent outages that the timeline shows.
+const MAX_OUTAGES: usize = 60;
 
 /// A run that is being played. Its owner calls [`Player::advance`] once for each frame.
 pub struct Player {
@@ -238,12 +241,12 @@ impl Player {
         let mut view = View::with_hint(&mut self.session, status, self.options, &mut self.cache, show_hint);
 
         self.show_commands(&mut view);
-        self.outages = outages::find(self.session.head(), self.cache.story.steps(&self.session), view.story.head);
+        self.outages = outages(self.session.head(), view.story.head).take(MAX_OUTAGES).collect();
         if self.shows_caption() {
             self.show_caption(Rc::make_mut(&mut view.headline));
         }
         if let Some(beat) = self.narrated_beats().last() {
-            beats::headline::show_beat(Rc::make_mut(&mut view.headline), beat, self.session.scenario());
+            Rc::make_mut(&mut view.headline).show_beat(beat);
         }
         if !self.captions().is_empty() {
             self.show_authors_caption(Rc::make_mut(&mut view.headline));

@@ -3,8 +3,8 @@
 use super::Player;
 use crate::view::View;
 use consensus_narration::details::Details;
-use consensus_narration::headline::brief::Brief;
 use consensus_protocols::protocol::{Command, NodeId};
+use consensus_simulation::diagnosis::stall::Progress;
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::World;
 use consensus_stage::descriptions;
@@ -65,13 +65,13 @@ impl Player {
             return Topics::of_beat(beat);
         }
         let Scenario { watch, protocol, .. } = self.session.scenario();
-        let shows_hint = !view.headline.lead.0.is_empty() && watch.starts_with(&view.headline.lead.0);
+        let shows_hint = !view.headline.title.is_empty() && watch.starts_with(&view.headline.title);
         if !shows_hint {
             return Topics::of_headline(&view.headline);
         }
         // A scenario's hint only introduces the run, so it does not change the rows.
         let of_rows = [Topic::EntryTerms, Topic::Indexes, Topic::Work, Topic::Clients];
-        of_rows.into_iter().fold(Topics::guess(&shown_text(view), protocol), Topics::without)
+        of_rows.into_iter().fold(Topics::guess(&view.headline.text(), protocol), Topics::without)
     }
 
     fn detail_for(&self, view: &View, topics: Topics, has_task: bool) -> Detail {
@@ -82,7 +82,7 @@ impl Player {
             cluster: &view.cluster,
             topics: topics.union(of_protocol.into_iter().collect()),
             has_task,
-            is_stalled: view.headline.stalled.is_some(),
+            is_stalled: view.headline.stall.as_ref().is_some_and(|stall| stall.progress != Progress::Slow),
             follows_steps: !self.narrated_beats().is_empty() || self.commands.progress.is_some(),
             inspects: matches!(self.options.details, Some(Details::Algorithm(_) | Details::Node(_))),
         })
@@ -107,7 +107,7 @@ impl Player {
         let mut named = Vec::from_iter(beat.and_then(|beat| beat.position));
         let has_quorum_count = beat.is_some_and(|beat| beat.support.is_some());
         let mut commands = Vec::from_iter(self.commands.client.as_ref().map(|client| client.command));
-        commands.extend(named_commands(self.session.world(), &format!("{} {}", shown_text(view), self.task_text)));
+        commands.extend(named_commands(self.session.world(), &format!("{} {}", view.headline.text(), self.task_text)));
 
         let capacity = self.options.columns;
         let perspective = Perspective::of(&self.session, self.options.perspective, &mut self.cache.known);
@@ -122,12 +122,6 @@ impl Player {
             Rc::make_mut(&mut view.logs).holders.clear();
         }
     }
-}
-
-/// Returns the part of the headline that is visible without a click.
-fn shown_text(view: &View) -> String {
-    let Brief { bold, plain, .. } = Brief::of(&view.headline);
-    format!("{} {bold} {plain}", view.headline.title)
 }
 
 /// Returns the recent commands whose names are words of `text`, the newest first. Of several commands with one name,

@@ -6,13 +6,10 @@ use crate::network_panel::loss;
 use consensus_engine::session::Session;
 use consensus_narration::moment;
 use consensus_protocols::protocol::SettingValue;
-use consensus_simulation::diagnosis::stall::Repair;
 use consensus_simulation::replay::{Binding, FaultReplay, FaultSchedule, Omission};
 use consensus_simulation::scenario::{Scenario, Stop};
-use consensus_views::interventions;
 use consensus_views::setup::restart;
 use std::rc::Rc;
-use std::sync::Arc;
 
 /// The time for which a replay can at least go on, µs.
 const MIN_REMAINING_US: u64 = 60_000_000;
@@ -107,52 +104,19 @@ pub fn continue_replay(player: &mut Player) -> bool {
     is_replaying(player)
 }
 
-/// A replay that has ended the present stall in an experiment.
-#[derive(Clone, Debug)]
-pub struct StallReplay {
-    pub label: &'static str,
-    pub(crate) scenario: Arc<Scenario>,
-}
-
-/// Returns the replays to offer below the headline. Unlike its suggestions, they can change several settings at once.
-pub fn stall_replays(player: &Player) -> Vec<StallReplay> {
-    let world = player.session.world();
-    if player.perspective().is_some() || player.narrator.is_some() || world.monitor().violated().is_some() {
-        return Vec::new();
-    }
-    let watch = player.session.stall_watch();
-    let offer = |repair: &Repair| {
-        let replay = repair.replay.as_ref()?;
-        let label = if repair.is_combined() {
-            words::REPLAY_REPAIRED
-        } else {
-            interventions::replay_in(world, &replay.settings)
-        };
-        Some(StallReplay { label, scenario: replay.scenario.clone() })
-    };
-    watch.known_repairs(world).iter().filter_map(offer).collect()
-}
-
-/// Begins one of the [`stall_replays`].
-pub fn begin_stall_replay(player: &mut Player, replay: &StallReplay) -> Result<(), StartError> {
+/// Begins to follow [`Try::Replay`](consensus_narration::headline::Try::Replay).
+pub fn begin_stall_replay(player: &mut Player, replay: &Scenario) -> Result<(), StartError> {
     // The experiment's script has the nodes of the present run, even if that is a replay itself.
     let faults = |player: &Player| Rc::new(FaultSchedule::with_future_roles(player.session.head()));
     player.begin_replay_of(faults, words::REPLAYED_FAULTS, |scenario, original| {
-        let removes_loss = replay.scenario.network.loss_ppm < scenario.network.loss_ppm;
+        let removes_loss = replay.network.loss_ppm < scenario.network.loss_ppm;
         // The experiment was made at an earlier time of the run.
-        let stop = Stop { at_us: scenario.stop.at_us.max(replay.scenario.stop.at_us), ..scenario.stop };
-        *scenario = Scenario { opens_at_us: scenario.opens_at_us, stop, ..Scenario::clone(&replay.scenario) };
+        let stop = Stop { at_us: scenario.stop.at_us.max(replay.stop.at_us), ..scenario.stop };
+        *scenario = Scenario { opens_at_us: scenario.opens_at_us, stop, ..replay.clone() };
         if removes_loss {
             loss::set(scenario, original, 0);
         }
     })
-}
-
-/// Opens one of the [`stall_replays`].
-pub fn open_stall_replay(player: &mut Player, replay: &StallReplay) -> Result<(), StartError> {
-    begin_stall_replay(player, replay)?;
-    player.finish_replay();
-    Ok(())
 }
 
 /// Follows [`Try::RestartWith`](consensus_narration::headline::Try::RestartWith).

@@ -2,11 +2,10 @@
 
 use super::Player;
 use super::narrator::Narrator;
-use consensus_simulation::diagnosis::stall::{self, Progress, StallWatch};
-use consensus_simulation::diagnosis::{Diagnosis, diagnose};
+use consensus_simulation::diagnosis::Diagnosis;
+use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::diagnosis::stall::{Progress, StallWatch};
 use consensus_simulation::simulation::World;
-use consensus_views::setup::setting_words::with_labels;
-use consensus_views::state::names::name_commands;
 
 /// The real time that the experiments may add to a frame, ms.
 const EXPERIMENT_MS: f64 = 10.0;
@@ -27,8 +26,7 @@ impl Player {
         }
         let (event, diagnosis) = next_stall(self.session.world().clone(), &mut self.session.stall_watch())?;
         self.jump_to_event(event);
-        let why = with_labels(&diagnosis.why, self.session.scenario().protocol);
-        Some(Diagnosis { why: name_commands(&why, self.session.world()), ..diagnosis })
+        Some(diagnosis)
     }
 
     fn experiment_for(&self, ms: f64) {
@@ -47,8 +45,8 @@ impl Player {
             && self
                 .session
                 .stall_watch()
-                .stall(world, diagnose(world).as_ref())
-                .is_some_and(|stall| stall.progress != Progress::Recovering)
+                .stall(world)
+                .is_some_and(|stall| matches!(stall.progress, Progress::Stalled | Progress::Slow))
         {
             self.narrator = None;
         }
@@ -70,13 +68,10 @@ pub fn continue_examining_stall(player: &Player) {
 /// Simulates until a stall is diagnosed, and returns the number of events at that point and the root cause.
 fn next_stall(mut world: World, watch: &mut StallWatch) -> Option<(u32, Diagnosis)> {
     for _ in 0..MAX_SEARCHED_EVENTS / DIAGNOSIS_INTERVAL {
-        if let Some(diagnosis) = diagnose(&world) {
-            if let Some(stall) = watch.stall(&world, Some(&diagnosis)) {
-                return Some((world.events(), stall.diagnosis));
-            }
-            if stall::is_beyond_experiments(&world, &diagnosis) {
-                return Some((world.events(), diagnosis));
-            }
+        if diagnose(&world).is_some()
+            && let Some(stall) = watch.stall(&world)
+        {
+            return Some((world.events(), stall.diagnosis));
         }
         if world.network().adversarial() || !(0..DIAGNOSIS_INTERVAL).all(|_| world.step()) {
             break;

@@ -95,9 +95,9 @@ impl Player {
     /// Replaces the headline's text with the slide's caption.
     pub(super) fn show_caption(&self, headline: &mut Headline) {
         let Some(Narration { caption, text, .. }) = self.narration() else { return };
-        headline.title = caption.clone();
-        headline.lead = (String::new(), text.clone());
-        headline.announcement = format!("{caption} {text}");
+        headline.heading.clear();
+        headline.set_first_line(caption, text);
+        headline.status.clear();
     }
 
     /// Pauses, and makes the current event the beginning of a slide. Without a narration, a run at its end goes back to
@@ -167,13 +167,13 @@ mod tests {
             let scenario = library::find(stem).unwrap().try_scenario().unwrap();
             let watch = moment::first_sentence(&scenario.watch).0;
             let mut player = slide(&scenario);
-            assert_eq!(player.view().headline.lead.0, watch, "{stem}");
+            assert_eq!(player.view().headline.title, watch, "{stem}");
             assert!(player.next_stop());
             let headline = player.view().headline;
             assert_eq!(headline.title, player.beat().unwrap().title());
-            assert_ne!(headline.lead.0, watch, "{stem}");
+            assert_ne!(headline.title, watch, "{stem}");
             assert!(player.previous_stop());
-            assert_eq!(player.view().headline.lead.0, watch, "{stem}");
+            assert_eq!(player.view().headline.title, watch, "{stem}");
         }
     }
 

@@ -1,18 +1,16 @@
 //! Computes the timeline's [`ProgressChart`]: the number of committed commands over time, with markers for
 //! elections and faults, and the intervals in which the network was unstable. All times are in µs.
 //!
-//! The chart is built from the trace's *milestones*: its elections, commits, faults and violations. It extends to the
+//! The chart is built from the run's [account](consensus_simulation::account). It extends to the
 //! *head*, the newest simulated state, which is later than the displayed state if the user has stepped back.
 
 use crate::timeline::status::PlaybackStatus;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::{NodeId, Problem};
-use consensus_simulation::diagnosis::Diagnosis;
 use consensus_simulation::scenario::Scheduler;
-use consensus_simulation::simulation::{Event, EventKind, Milestone, MilestoneKind, Period, World};
+use consensus_simulation::simulation::{EventKind, Period, World};
 use consensus_simulation::sorting::CompactSort;
 use consensus_views::network::subjects::is_about_delays;
-use consensus_views::state::deliveries::delivery;
 use consensus_views::state::run;
 
 /// The minimum length of the time axis. It doubles as the run grows, so that the chart is rarely rescaled.
@@ -78,20 +76,12 @@ pub struct ProgressChart {
     /// The global stabilisation time: the end of the last unstable interval. It is `None` while that interval lasts,
     /// and in runs that are not about message delays.
     pub gst: Option<u64>,
-    /// The time of the last progress, if the run is stalled.
-    pub still_since: Option<u64>,
     /// The value of the curve at `now`.
     pub count: u64,
+    /// The number of further committed entries that only repeat a command.
+    pub repeats: u64,
     /// Determines whether the curve counts commits, deliveries or decisions.
     pub problem: Problem,
-}
-
-/// The points of the curve so far, cached between frames.
-#[derive(Default)]
-pub struct StoryCache {
-    branch: usize,
-    milestones_read: usize,
-    steps: Vec<(u64, u64)>,
 }
 
 impl MarkKind {
@@ -103,12 +93,7 @@ impl MarkKind {
 
 impl ProgressChart {
     /// Computes the chart of the current branch up to its newest event.
-    pub fn of(
-        session: &Session,
-        status: PlaybackStatus,
-        diagnosis: Option<&Diagnosis>,
-        cache: &mut StoryCache,
-    ) -> ProgressChart {
+    pub fn of(session: &Session, status: PlaybackStatus) -> ProgressChart {
         let world = session.world();
         let head = session.head();
         let end = head.now().max(status.shown);
@@ -119,23 +104,20 @@ impl ProgressChart {
             || scenario.network.scheduler == Scheduler::Manual;
         let min_span = if is_short_run { MIN_SHORT_RUN_SPAN_US } else { MIN_SPAN_US };
         let span = (0..).map(|doublings| min_span << doublings).find(|span| *span >= end).unwrap_or(end);
-        let steps = cache.steps(session);
-        let elapsed_steps = &steps[..steps.partition_point(|(at, _)| *at <= status.shown)];
-        let count = elapsed_steps.last().map_or(0, |(_, count)| *count);
-        let is_stalled = diagnosis.is_some_and(|diagnosis| diagnosis.stuck);
+        let last_commit = head.account().commit_by(status.shown);
         ProgressChart {
             span,
             now: status.shown,
             head: end,
-            steps: downsample(steps, span),
+            steps: downsample(commit_steps(head), span),
             marks: recent_marks(head),
             disruptions: disrupted_intervals(head, end),
             gst: match head.gst(end) {
                 Some(gst) if is_about_delays(head) => Some(gst),
                 _ => None,
             },
-            still_since: is_stalled.then(|| world.progress_at()),
-            count,
+            count: last_commit.map_or(0, |commit| commit.commands.into()),
+            repeats: last_commit.map_or(0, |commit| commit.repeats.into()),
             problem: run::problem(world),
         }
     }
@@ -148,48 +130,51 @@ impl ProgressChart {
     }
 }
 
-impl StoryCache {
-    /// Updates the cache, and returns the points up to the newest event of the current branch.
-    pub(crate) fn steps(&mut self, session: &Session) -> &[(u64, u64)] {
-        let head = session.head();
-        let milestones = &head.trace().milestones;
-        if self.branch != session.branch() || self.milestones_read > milestones.len() {
-            *self = StoryCache { branch: session.branch(), ..StoryCache::default() };
-        }
-        for milestone in milestones.from(self.milestones_read) {
-            let MilestoneKind::Delivered { position } = milestone.kind else { continue };
-            let Some(event) = head.trace().events.get(milestone.event as usize) else { continue };
-            let mut count = self.steps.last().map_or(0, |(_, count)| *count);
-            if !is_noop_or_duplicate(head, position) {
-                count += 1;
-            }
-            self.steps.push((event.at, count));
-        }
-        self.milestones_read = milestones.len();
-        &self.steps
+/// Returns the time of each commit, and the number of commands by then.
+pub(crate) fn commit_steps(world: &World) -> impl Iterator<Item = (u64, u64)> {
+    world.account().commits().iter().map(|commit| (commit.first.at, commit.commands.into()))
+}
+
+/// Returns the most recent markers, oldest first.
+fn recent_marks(world: &World) -> Vec<Mark> {
+    let account = world.account();
+    let fault_kind = |kind| match kind {
+        EventKind::Crash => Some(MarkKind::Crashed),
+        EventKind::Start => Some(MarkKind::Restarted),
+        EventKind::Heal | EventKind::Join => Some(MarkKind::Healed),
+        EventKind::Partition | EventKind::Cut => Some(MarkKind::Cut),
+        _ => None,
+    };
+    let faults = account.faults().rev().filter_map(|(event, fault)| Some((event, fault.node, fault_kind(fault.kind)?)));
+    let mut marked = Vec::from_iter(faults.take(MAX_MARKS));
+    // Single-value consensus has only short-lived proposers, which are not worth a marker.
+    if run::problem(world) != Problem::Consensus {
+        let victories = account.victories().iter().rev().take(MAX_MARKS);
+        marked.extend(victories.map(|victory| (victory.event, victory.node, MarkKind::Elected)));
     }
+    marked.extend(account.violation().map(|(event, _)| (event, NodeId(0), MarkKind::Violated)));
+    marked.compact_sort_by_key(|(event, ..)| *event);
+    let newest = marked.into_iter().rev().take(MAX_MARKS).rev();
+    let mut marks = Vec::from_iter(newest.map(|(event, node, kind)| Mark {
+        at: world.trace().events[event as usize].at,
+        kind,
+        node,
+    }));
+    marks.dedup();
+    marks
 }
 
 /// Merges the points in each time bucket into one, which has the last count.
-fn downsample(steps: &[(u64, u64)], span: u64) -> Vec<(u64, u64)> {
+fn downsample(steps: impl Iterator<Item = (u64, u64)>, span: u64) -> Vec<(u64, u64)> {
     let bucket = |at: u64| at * TIME_BUCKETS / span;
     let mut merged: Vec<(u64, u64)> = Vec::new();
-    for &(at, count) in steps {
+    for (at, count) in steps {
         match merged.last_mut() {
             Some((last_at, last_count)) if bucket(*last_at) == bucket(at) => *last_count = count,
             _ => merged.push((at, count)),
         }
     }
     merged
-}
-
-/// Returns the most recent markers, oldest first.
-fn recent_marks(world: &World) -> Vec<Mark> {
-    let newest_first = world.trace().milestones.iter().rev().filter_map(|milestone| mark(world, milestone));
-    let mut marks: Vec<Mark> = newest_first.take(MAX_MARKS).collect();
-    marks.reverse();
-    marks.dedup();
-    marks
 }
 
 /// Returns the unstable intervals up to the time `end`, with overlaps merged, followed by the adversary's intervals.
@@ -215,38 +200,15 @@ fn disrupted_intervals(world: &World, end: u64) -> Vec<Disruption> {
     intervals
 }
 
-/// Returns whether the command at `position` is a no-op or a duplicate. It checks all nodes, because a restarted node
-/// has forgotten its deliveries.
-fn is_noop_or_duplicate(world: &World, position: u64) -> bool {
-    run::nodes(world).find_map(|node| delivery(world, node, position)).is_some_and(|delivery| !delivery.applied)
-}
-
-fn mark(world: &World, milestone: &Milestone) -> Option<Mark> {
-    let Event { at, kind, node, .. } = *world.trace().events.get(milestone.event as usize)?;
-    let (node, kind) = match (milestone.kind, kind) {
-        // Single-value consensus has only short-lived proposers, which are not worth a marker.
-        (MilestoneKind::Elected { .. }, _) if run::problem(world) == Problem::Consensus => return None,
-        (MilestoneKind::Elected { .. }, _) => (milestone.node, MarkKind::Elected),
-        (MilestoneKind::Violated { .. }, _) => (milestone.node, MarkKind::Violated),
-        (MilestoneKind::Delivered { .. }, _) => return None,
-        (MilestoneKind::Fault, EventKind::Crash) => (node, MarkKind::Crashed),
-        (MilestoneKind::Fault, EventKind::Start) => (node, MarkKind::Restarted),
-        (MilestoneKind::Fault, EventKind::Heal | EventKind::Join) => (node, MarkKind::Healed),
-        (MilestoneKind::Fault, EventKind::Partition | EventKind::Cut) => (node, MarkKind::Cut),
-        (MilestoneKind::Fault, _) => return None,
-    };
-    Some(Mark { at, kind, node })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use consensus_simulation::scenario::{Model, Scenario, Verb, library};
     use consensus_views::setup;
 
-    fn story(session: &Session, shown: u64, cache: &mut StoryCache) -> ProgressChart {
+    fn story(session: &Session, shown: u64) -> ProgressChart {
         let status = PlaybackStatus::paused(shown);
-        ProgressChart::of(session, status, session.diagnosis().as_ref(), cache)
+        ProgressChart::of(session, status)
     }
 
     #[test]
@@ -257,7 +219,7 @@ mod tests {
             let title = scenario.title.clone();
             let mut session = Session::try_new(scenario).unwrap();
             session.run();
-            let count = story(&session, session.world().now(), &mut StoryCache::default()).count;
+            let count = story(&session, session.world().now()).count;
             let world = session.world();
             let lists = NodeId::all(world.scenario().nodes.into()).map(|node| world.application(node));
             let longest = lists.max_by_key(|application| application.position).unwrap();
@@ -271,10 +233,9 @@ mod tests {
     #[test]
     fn the_curve_counts_what_the_state_machines_have_applied() {
         let mut session = Session::try_new(setup::opening()).unwrap();
-        let mut cache = StoryCache::default();
         for until in [300_000, 700_000, 1_500_000, 4_000_000] {
             session.play(until, 100_000);
-            let story = story(&session, session.world().now(), &mut cache);
+            let story = story(&session, session.world().now());
             let applied = NodeId::all(5).map(|node| session.world().application(node).applied).max().unwrap();
             assert_eq!(story.count, applied);
             assert!(story.steps.is_sorted());
@@ -285,13 +246,12 @@ mod tests {
     #[test]
     fn another_branch_has_another_story() {
         let mut session = Session::try_new(setup::opening()).unwrap();
-        let mut cache = StoryCache::default();
         session.play(1_500_000, 100_000);
-        let before = story(&session, 1_500_000, &mut cache);
+        let before = story(&session, 1_500_000);
         session.seek_time(600_000);
         let leader = before.marks.iter().find(|mark| mark.kind == MarkKind::Elected).unwrap().node;
         session.perform(Verb::Crash { node: leader });
-        let after = story(&session, session.world().now(), &mut cache);
+        let after = story(&session, session.world().now());
         assert!(after.count < before.count);
         assert_eq!(after.marks.last().map(|mark| (mark.kind, mark.node)), Some((MarkKind::Crashed, leader)));
     }
@@ -300,13 +260,12 @@ mod tests {
     #[test]
     fn a_restart_does_not_change_the_count() {
         let mut session = Session::try_new(setup::opening()).unwrap();
-        let mut cache = StoryCache::default();
         let leader = NodeId(2);
         session.play(1_500_000, 100_000);
-        let before = story(&session, 1_500_000, &mut cache).count;
+        let before = story(&session, 1_500_000).count;
         assert!(session.perform(Verb::Crash { node: leader }));
         assert!(session.perform(Verb::Restart { node: leader, disk_lost: false }));
-        assert_eq!(story(&session, 1_500_000, &mut StoryCache::default()).count, before);
+        assert_eq!(story(&session, 1_500_000).count, before);
     }
 
     #[test]
@@ -314,7 +273,7 @@ mod tests {
         let mut session = Session::try_new(setup::with_model(&setup::opening(), Model::PartiallySynchronous)).unwrap();
         let seen = |session: &mut Session, at| {
             session.advance(at);
-            let story = story(session, at, &mut StoryCache::default());
+            let story = story(session, at);
             (story.disruptions.iter().map(|period| (period.from, period.to)).collect::<Vec<_>>(), story.gst)
         };
         assert_eq!(seen(&mut session, 2_000_000), (vec![], None));
@@ -323,14 +282,5 @@ mod tests {
         assert!(session.perform(setup::destabilize(session.world()).unwrap()));
         let (disruptions, gst) = seen(&mut session, 5_000_000);
         assert_eq!((disruptions.len(), gst), (2, None));
-    }
-
-    #[test]
-    fn a_stall_begins_with_the_last_progress() {
-        let mut session =
-            Session::try_new(library::shipped("raft-no-quorum").unwrap().try_scenario().unwrap()).unwrap();
-        session.run();
-        let story = story(&session, session.world().now(), &mut StoryCache::default());
-        assert!(story.still_since.is_some_and(|since| since < story.now));
     }
 }

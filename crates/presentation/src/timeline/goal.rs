@@ -2,7 +2,7 @@
 
 use consensus_engine::session::Session;
 use consensus_simulation::properties::Status;
-use consensus_simulation::simulation::{MilestoneKind, World};
+use consensus_simulation::simulation::World;
 
 /// A condition at which playback stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,9 @@ impl Goal {
         let world = session.world();
         match self {
             Goal::Delivered(more) => world.max_delivered_index() >= frontier + more,
-            Goal::Leader => last_event_has_milestone(world, |kind| matches!(kind, MilestoneKind::Elected { .. })),
+            Goal::Leader => {
+                world.account().victories().last().is_some_and(|victory| victory.event + 1 == world.events())
+            }
             Goal::Violated => {
                 let check_liveness = world.events().is_multiple_of(LIVENESS_INTERVAL);
                 just_violated(world) || (check_liveness && self.holds(session))
@@ -68,12 +70,7 @@ impl Goal {
 
 /// Returns whether the last event has violated a property.
 pub(crate) fn just_violated(world: &World) -> bool {
-    last_event_has_milestone(world, |kind| matches!(kind, MilestoneKind::Violated { .. }))
-}
-
-fn last_event_has_milestone(world: &World, predicate: impl Fn(MilestoneKind) -> bool) -> bool {
-    let milestones = world.trace().milestones.iter().rev();
-    milestones.take_while(|milestone| milestone.event + 1 == world.events()).any(|milestone| predicate(milestone.kind))
+    world.account().violation().is_some_and(|(event, _)| event + 1 == world.events())
 }
 
 #[cfg(test)]

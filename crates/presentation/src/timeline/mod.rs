@@ -5,6 +5,5 @@ mod branch;
 pub mod clock;
 pub mod curve;
 pub mod goal;
-pub mod outages;
 pub mod status;
 pub mod words;

@@ -1,8 +1,11 @@
 //! The user-facing text of the timeline at the bottom of the page: its playback controls, progress chart and branches.
 
-use crate::timeline::curve::{DisruptionKind, MarkKind};
+use crate::timeline::curve::{DisruptionKind, MarkKind, ProgressChart};
 use crate::timeline::goal::Goal;
 use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::account::Outage;
+use consensus_simulation::english::pluralize;
+use consensus_views::english::short_seconds;
 
 pub const LABEL: &str = "Time";
 pub const PLAY: &str = "Play";
@@ -59,20 +62,19 @@ pub fn disruption(kind: DisruptionKind) -> &'static str {
 }
 
 /// Returns the label for the current value of the progress chart.
-pub fn count(problem: Problem, count: u64) -> String {
+pub fn count(chart: &ProgressChart) -> String {
+    let ProgressChart { problem, count, repeats, .. } = *chart;
     match (problem, count) {
         (Problem::Consensus, 0) => "no node has decided yet".to_owned(),
         (Problem::Consensus, _) => "decided".to_owned(),
         // Nodes may have delivered different messages, so the total across all nodes can be higher.
         (Problem::Broadcast, _) => format!("up to {count} delivered per node"),
+        (Problem::Replication, _) if repeats > 0 => {
+            format!("{} committed, {}", pluralize(count, "command"), pluralize(repeats, "repeat"))
+        }
         (Problem::Replication, 1) => "1 command committed".to_owned(),
         (Problem::Replication, _) => format!("{count} commands committed"),
     }
-}
-
-/// Returns the label of a stall that has lasted `us` microseconds.
-pub fn nothing_for(us: u64) -> String {
-    format!("nothing for {}", consensus_views::english::short_seconds(us))
 }
 
 /// Describes a stop condition as a clause, such as "a node is elected".
@@ -95,7 +97,7 @@ pub fn goal(goal: Goal, problem: Problem) -> String {
 pub fn branch(number: usize, line: &super::branch::BranchLine) -> String {
     let name = match line.left {
         None => "original run".to_owned(),
-        Some((_, at)) => format!("branch {number}, from {}", consensus_views::english::short_seconds(at)),
+        Some((_, at)) => format!("branch {number}, from {}", short_seconds(at)),
     };
     if line.last_action.is_empty() { name } else { format!("{name}: {}", line.last_action) }
 }
@@ -109,4 +111,22 @@ pub fn at(now: u64, event: u32) -> String {
 pub fn run_until(goal: Goal, problem: Problem, reached: bool) -> String {
     let goal = self::goal(goal, problem);
     if reached { format!("Stopped: {goal}.") } else { format!("This has not happened for a long time: {goal}.") }
+}
+
+/// Says what an outage is.
+pub fn outage_description(outage: Outage) -> String {
+    let [from, to, duration] = [outage.from, outage.to, outage.to - outage.from].map(short_seconds);
+    format!("An outage: nothing was committed for {duration}, from {from} to {to}.")
+}
+
+/// Returns the labels of an outage, the longest first. The last is a bare duration.
+pub fn outage_labels(outage: Outage) -> [String; 3] {
+    let duration = short_seconds(outage.to - outage.from);
+    [format!("no commit for {duration}"), format!("{duration} outage"), duration]
+}
+
+/// Returns the labels that distinguish the newest outage from earlier ones, the longer one first.
+pub fn last_outage_labels(outage: Outage) -> [String; 2] {
+    let duration = short_seconds(outage.to - outage.from);
+    [format!("last outage: {duration}"), format!("last: {duration}")]
 }

@@ -25,8 +25,6 @@ pub struct ProtocolModel {
     /// have one entry per item, after all other entries. A list is empty by default, and swarm testing does not
     /// randomise it.
     pub lists: &'static [Setting],
-    /// Explains why a leader that receives no messages does not step down, if the design allows that.
-    pub deaf_leader: Option<&'static str>,
     /// Whether the protocol uses Raft's commit rule: only the leader counts replicas, and only for entries of its own
     /// epoch.
     pub commits_own_epoch: bool,
@@ -76,7 +74,6 @@ impl ProtocolModel {
             phases: &[],
             presets: &[],
             lists: &[],
-            deaf_leader: None,
             commits_own_epoch: false,
             restricts_elections: false,
             has_fixed_vote_deadline: false,
@@ -137,11 +134,6 @@ impl ProtocolModel {
     /// Returns whether the setting `name` is one of [`ProtocolModel::lists`].
     pub fn is_list(&self, name: &str) -> bool {
         self.lists.iter().any(|list| list.name == name)
-    }
-
-    /// Sets [`ProtocolModel::deaf_leader`].
-    pub const fn with_deaf_leader(self, sentence: &'static str) -> Self {
-        ProtocolModel { deaf_leader: Some(sentence), ..self }
     }
 
     /// Declares that the protocol uses Raft's commit rule, so that the checker's random walks check it against that

@@ -5,32 +5,24 @@
 //! of script actions ([`Verb`]s), such as restarting a node. A node is *up* unless it has crashed, and *running* if it
 //! is also not paused. An *epoch* is a term, ballot or view. A command is *delivered* when a node applies it.
 
-mod all_nodes;
-mod byzantine;
+mod broadcast;
 mod cause;
-mod disturbed_elections;
-mod duel;
-mod gap;
+mod decision;
+mod log;
 mod long_wait;
-mod lost_disks;
-mod lost_proposal;
 mod manual_steps;
 mod missing_answers;
-mod older_entry;
 mod quorum;
-mod retries;
-mod rounds;
 pub mod stall;
-mod stopped_broadcast;
-mod synchronization;
 mod timeouts;
 
 pub use cause::Cause;
 
-use crate::english;
+use crate::account::{self, Fault, Observation, Sentence};
+use crate::properties::Property;
 use crate::scenario::Verb;
 use crate::simulation::{MilestoneKind, World};
-use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, SettingValue, Wait};
+use consensus_protocols::protocol::{LivenessCondition, NodeId, NodeSet, Problem, Wait};
 
 /// How many of the trace's latest milestones (notable events) [`idle_us`] searches for a fault.
 const RECENT_MILESTONES: usize = 64;
@@ -44,40 +36,46 @@ const PATIENCE_DELAYS: u64 = 10;
 /// The reason why a run makes no progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnosis {
-    /// The category of the stall.
-    pub kind: Cause,
-    /// The machine-readable name of `kind`, such as "no quorum reachable".
-    pub cause: &'static str,
-    /// A human-readable explanation, in one or more sentences.
-    pub why: String,
+    pub cause: Cause,
+    /// What shows the cause, apart from the [faults](Fault::active). It is empty if the cause is only the likeliest.
+    pub evidence: Vec<Sentence>,
     /// The nodes that are part of the cause.
     pub nodes: NodeSet,
-    /// The fewest script actions that end the stall; empty if the user cannot end it.
+    /// The fewest script actions that remove the obstacle, if any are known.
     pub change: Vec<Verb>,
-    /// A setting that avoids the problem in a new run, if no change of this run ends it.
-    pub restart_with: Option<(&'static str, SettingValue)>,
-    /// The ids of the held messages whose release ends the stall.
-    pub release: Vec<u32>,
     /// Whether progress is impossible without a change. Otherwise it is possible and has not happened yet.
     pub stuck: bool,
 }
 
 impl Diagnosis {
     /// Creates the diagnosis of a stall that cannot end by itself.
-    fn stuck(kind: Cause, why: String, nodes: NodeSet, change: Vec<Verb>) -> Diagnosis {
-        Diagnosis { change, stuck: true, ..Diagnosis::pending(kind, why, nodes) }
+    fn stuck(cause: Cause, nodes: NodeSet, change: impl IntoIterator<Item = Verb>) -> Diagnosis {
+        Diagnosis { change: Vec::from_iter(change), stuck: true, ..Diagnosis::pending(cause, nodes) }
     }
 
     /// Creates the diagnosis of a stall that may still end by itself.
-    fn pending(kind: Cause, why: String, nodes: NodeSet) -> Diagnosis {
-        let cause = kind.name();
-        Diagnosis { kind, cause, why, nodes, change: Vec::new(), restart_with: None, release: Vec::new(), stuck: false }
+    fn pending(cause: Cause, nodes: NodeSet) -> Diagnosis {
+        Diagnosis { cause, evidence: Vec::new(), nodes, change: Vec::new(), stuck: false }
     }
 
-    /// Returns the explanation if progress is impossible without a change.
-    pub fn stuck_why(&self) -> Option<&str> {
-        self.stuck.then_some(self.why.as_str())
+    fn with(mut self, evidence: impl Into<Sentence>) -> Diagnosis {
+        self.evidence.push(evidence.into());
+        self
     }
+
+    /// Returns the status of the run with this evidence, as a report has it.
+    pub fn why(&self, world: &World) -> String {
+        account::text(&account::status(world, world.now(), Vec::new(), &self.evidence), world.scenario().protocol)
+    }
+}
+
+/// Returns the status of each property. A liveness property is stalled if progress is provably impossible.
+pub fn properties(world: &World) -> Vec<Property> {
+    let proof = diagnose(world).filter(|diagnosis| diagnosis.stuck).map(|proof| {
+        let faults = Fault::active(world).into_iter().map(Sentence::Fault);
+        account::text(&Vec::from_iter(faults.chain(proof.evidence)), world.scenario().protocol)
+    });
+    world.properties(proof.as_deref())
 }
 
 /// Diagnoses the current state. Returns `None` if nothing blocks progress or nothing is left to do.
@@ -85,14 +83,18 @@ pub fn diagnose(world: &World) -> Option<Diagnosis> {
     if world.events() < u32::from(world.scenario().nodes) {
         return None; // The nodes are being started: the first events of every run.
     }
-    retries::explain(world, find_cause(world))
+    let diagnosis = find_cause(world);
+    // After the script of a manually scheduled run, only the clients go on, because they have timeouts of their own.
+    let Some(retries) = world.final_retries() else { return diagnosis };
+    let diagnosis = diagnosis.unwrap_or_else(|| Diagnosis::pending(Cause::ClientRetries, NodeSet::default()));
+    Some(diagnosis.with(Observation::Retries(retries.count)))
 }
 
 /// Looks for a specific cause, and falls back on the general diagnosis of a long wait.
 fn find_cause(world: &World) -> Option<Diagnosis> {
-    // Except for a missing quorum, the specific diagnoses assume that no node is Byzantine ("lying").
+    // Except for a missing quorum, the specific diagnoses assume that no node is Byzantine.
     if !world.byzantine_nodes().is_empty() && !world.can_progress() {
-        return quorum::find(world).or_else(|| byzantine::find(world)).or_else(|| long_wait::find(world));
+        return quorum::find(world).or_else(|| long_wait::byzantine(world)).or_else(|| long_wait::find(world));
     }
     specific_cause(world).or_else(|| long_wait::find(world))
 }
@@ -117,12 +119,14 @@ fn specific_cause(world: &World) -> Option<Diagnosis> {
 fn unavailable_nodes(world: &World) -> Option<Diagnosis> {
     let protocol = world.scenario().protocol;
     match protocol.liveness_condition {
-        LivenessCondition::AllNodes if protocol.problem == Problem::Broadcast => all_nodes::find(world),
+        LivenessCondition::AllNodes if protocol.problem == Problem::Broadcast => broadcast::missing_node(world),
         LivenessCondition::AllNodes | LivenessCondition::AllButF => quorum::find(world),
         LivenessCondition::Majority | LivenessCondition::RecoveredMajority => {
-            quorum::find(world).or_else(|| lost_disks::find(world))
+            quorum::find(world).or_else(|| quorum::lost_disks(world))
         }
-        LivenessCondition::Setting(_) => world.needed_node().and_then(|node| unavailable_sequencer(world, node)),
+        LivenessCondition::Setting(_) => {
+            world.needed_node().and_then(|node| broadcast::unavailable_sequencer(world, node))
+        }
         LivenessCondition::SenderAndReceiver => None,
     }
 }
@@ -130,15 +134,12 @@ fn unavailable_nodes(world: &World) -> Option<Diagnosis> {
 /// Finds a cause that is specific to the problem that the protocol solves.
 fn protocol_cause(world: &World) -> Option<Diagnosis> {
     match world.scenario().protocol.problem {
-        Problem::Consensus => duel::find(world)
-            .or_else(|| rounds::split_votes(world))
-            .or_else(|| rounds::incomplete(world))
-            .or_else(|| lost_proposal::find(world)),
-        Problem::Broadcast => stopped_broadcast::find(world),
+        Problem::Consensus => decision::find(world),
+        Problem::Broadcast => broadcast::stopped(world),
         Problem::Replication => missing_answers::split_votes(world)
-            .or_else(|| gap::find(world))
-            .or_else(|| synchronization::find(world))
-            .or_else(|| disturbed_elections::find(world)),
+            .or_else(|| log::gap(world))
+            .or_else(|| log::unsynchronized(world))
+            .or_else(|| log::disturbed_elections(world)),
     }
 }
 
@@ -148,14 +149,12 @@ fn overdue_commit_or_reply(world: &World) -> Option<Diagnosis> {
     if world.network().manual() {
         // A script that has demonstrated a violation is finished, not stalled.
         let is_stalled = world.only_manual_steps_left() && world.monitor().violated().is_none();
-        return if is_stalled { older_entry::find(world) } else { None };
+        return if is_stalled { log::older_entry(world) } else { None };
     }
     if idle_us(world) < patience_us(world) {
         return None;
     }
-    older_entry::find(world)
-        .or_else(|| missing_answers::find(world).map(|missing| long_wait::explain(world, missing)))
-        .or_else(|| duel::outranked(world))
+    log::older_entry(world).or_else(|| missing_answers::find(world)).or_else(|| decision::outranked(world))
 }
 
 /// Returns whether `node` has decided a value in a single-value consensus protocol.
@@ -204,12 +203,6 @@ fn needs_progress(world: &World) -> bool {
     }
 }
 
-/// Returns the step that pauses `node`, if the other nodes are a quorum without it.
-fn pause_if_spare(world: &World, node: NodeId) -> Option<Verb> {
-    let others = world.running().intersection(world.recovered()).intersection(world.members()).without(node);
-    (world.largest_group(others).len() >= world.quorum()).then_some(Verb::Pause { node })
-}
-
 /// Returns the step that makes a paused or crashed node run again, or `None` if it is running.
 fn revive(world: &World, node: NodeId) -> Option<Verb> {
     if world.paused(node) {
@@ -228,52 +221,8 @@ fn crashed_nodes(world: &World) -> NodeSet {
     NodeSet::all(world.scenario().nodes.into()).difference(world.up())
 }
 
-/// Diagnoses a run whose fixed sequencer, `node`, is down, paused or cut off.
-fn unavailable_sequencer(world: &World, node: NodeId) -> Option<Diagnosis> {
-    let nodes = NodeSet::of(node);
-    if !world.up().contains(node) {
-        let why = format!("The sequencer {node} is down, and no other node takes over: nothing is ordered.");
-        let change = vec![Verb::Restart { node, disk_lost: false }];
-        return Some(Diagnosis::stuck(Cause::SequencerDown, why, nodes, change));
-    }
-    if world.paused(node) {
-        let why = format!("The sequencer {node} is paused: nothing is ordered until it is resumed.");
-        let change = vec![Verb::Resume { node }];
-        return Some(Diagnosis::stuck(Cause::SequencerPaused, why, nodes, change));
-    }
-    let cut_off = world.running().difference(world.network().neighbors(node, world.running()));
-    if cut_off.is_empty() {
-        return None;
-    }
-    let unreached: NodeSet = cut_off.iter().filter(|other| world.network().blocked(node, *other)).collect();
-    let why = if unreached.is_empty() {
-        format!("No message of {} reaches the sequencer {node}, so none gets a number.", names(cut_off))
-    } else {
-        format!("The sequencer {node} cannot reach {}, so no numbered message arrives there.", names(unreached))
-    };
-    Some(Diagnosis::stuck(Cause::SequencerCutOff, why, cut_off, vec![Verb::Heal]))
-}
-
-/// This many consecutive nodes or more are abbreviated as a range.
-const MIN_RANGE_LEN: usize = 6;
-
-/// Formats a set of nodes for a sentence: "n0, n1 and n2", or "n0 to n5 and n7".
-pub fn names(nodes: NodeSet) -> String {
-    let mut names: Vec<String> = Vec::new();
-    let nodes: Vec<NodeId> = nodes.iter().collect();
-    for consecutive in nodes.chunk_by(|node, next| node.index() + 1 == next.index()) {
-        match consecutive {
-            [first, .., last] if consecutive.len() >= MIN_RANGE_LEN => names.push(format!("{first} to {last}")),
-            _ => names.extend(consecutive.iter().map(NodeId::to_string)),
-        }
-    }
-    if names.is_empty() { "no node".to_owned() } else { english::and(names) }
-}
-
-fn has_or_have(nodes: NodeSet) -> &'static str {
-    if nodes.len() == 1 { "has" } else { "have" }
-}
-
-fn is_or_are(nodes: NodeSet) -> &'static str {
-    if nodes.len() == 1 { "is" } else { "are" }
+/// Returns whether no message is in flight, and no node that is up has a timer or writes to its disk.
+pub fn is_idle(world: &World) -> bool {
+    let is_busy = |node| world.writing(node) || world.timers(node).next().is_some();
+    world.in_flight().next().is_none() && !world.up().iter().any(is_busy)
 }

@@ -3,7 +3,8 @@
 //! A node is *up* unless it has crashed, and *running* if it is also not paused. A *recovering* node has lost its log
 //! in a crash, and cannot vote until it has fetched the log from other nodes.
 
-use super::{Cause, Diagnosis, has_or_have, is_or_are, names, revive};
+use super::{Cause, Diagnosis, revive};
+use crate::account::Rule;
 use crate::scenario::Verb;
 use crate::simulation::{InFlight, World};
 use crate::sorting::CompactSort;
@@ -16,55 +17,31 @@ pub(super) fn find(world: &World) -> Option<Diagnosis> {
     let recovering: NodeSet =
         world.up().iter().filter(|node| world.cluster().recovering(*node) && !may_recover(world, *node)).collect();
     let running = world.running().intersection(members).difference(recovering);
-    let connected = group_below_quorum(world, running, quorum)?;
-    let group_size = connected.len();
+    let connected = group_below_quorum(world, running, quorum)?.len();
     let change = restore_quorum(world, running, quorum);
 
-    // Name the absent nodes and the cut links only if they make a difference.
-    let cuts_alone_block = group_below_quorum(world, members, quorum).is_some();
-    let absences_alone_block = running.len() < quorum;
-    let connected = if absences_alone_block && !cuts_alone_block { running } else { connected };
-    let absent = if cuts_alone_block && !absences_alone_block {
-        NodeSet::default()
-    } else {
-        members.difference(world.running())
-    };
-    let down = absent.difference(world.up());
-    let paused = absent.difference(down);
-    let mut reasons = Vec::new();
-    if !down.is_empty() {
-        reasons.push(format!("{} {} down.", names(down), is_or_are(down)));
-    }
-    if !paused.is_empty() {
-        reasons.push(format!("{} {} paused.", names(paused), is_or_are(paused)));
-    }
-    if !recovering.is_empty() {
-        let lost = format!("{} {} lost the log in a crash", names(recovering), has_or_have(recovering));
-        reasons.push(if change.is_empty() {
-            format!("{lost}, and too few nodes still have it for a recovery.")
-        } else {
-            format!("{lost}, and a recovery needs answers from {quorum} nodes that have it.")
-        });
-    }
-    if connected.len() < running.len() {
-        reasons.push(describe_connectivity(world, running, connected.len(), recovering));
-    }
+    // The absent nodes are part of the cause only if they make a difference.
+    let are_cuts_enough = running.len() >= quorum && group_below_quorum(world, members, quorum).is_some();
+    let absent = if are_cuts_enough { NodeSet::default() } else { members.difference(world.running()) };
+    let is_final = change.is_empty() && !recovering.is_empty();
+    let diagnosis = Diagnosis::stuck(Cause::NoQuorum, absent.union(recovering), change);
+    let diagnosis = diagnosis.with(Rule::NoQuorum { connected, quorum });
+    Some(if is_final { diagnosis.with(Rule::NoRecovery) } else { diagnosis })
+}
 
-    let (log_requirement, singular, plural) =
-        if recovering.is_empty() { ("", "is", "are") } else { (" and have the log", "qualifies", "qualify") };
-    let shortfall = match connected.len() {
-        count if count > group_size => format!("at most {count} {plural}"),
-        0 => format!("no node {singular}"),
-        1 => format!("only 1 {singular}"),
-        count => format!("only {count} {plural}"),
-    };
-    let why = format!(
-        "No quorum is reachable: {quorum} of {} nodes must be up and connected{log_requirement}, but {shortfall}. {}",
-        members.len(),
-        reasons.join(" ")
-    );
-    let nodes = down.union(paused).union(recovering);
-    Some(Diagnosis::stuck(Cause::NoQuorum, why, nodes, change))
+/// Diagnoses a lost quorum after nodes have restarted with empty disks and become learners, which never vote again.
+pub(super) fn lost_disks(world: &World) -> Option<Diagnosis> {
+    let learners = learners(world);
+    if learners.is_empty() {
+        return None;
+    }
+    let voters = world.running().intersection(world.members()).difference(learners);
+    let connected = world.largest_neighborhood(voters).len();
+    let quorum = world.quorum();
+    (connected < quorum).then(|| {
+        let diagnosis = Diagnosis::stuck(Cause::LostDisk, learners, restore_quorum(world, voters, quorum));
+        diagnosis.with(Rule::NoQuorum { connected, quorum })
+    })
 }
 
 /// Returns the largest group of `running` nodes that can work together, or `None` if progress is possible.
@@ -97,21 +74,6 @@ fn can_finish_all_to_all_rounds(world: &World, running: NodeSet, quorum: usize) 
         let second_round_voters = receivers_of_quorum(world, running, running.without(leader), quorum - 1);
         !receivers_of_quorum(world, running, second_round_voters, quorum).is_empty()
     })
-}
-
-/// Explains why only `group_size` of the `running` nodes are connected.
-fn describe_connectivity(world: &World, running: NodeSet, group_size: usize, recovering: NodeSet) -> String {
-    let peers = |node| world.network().neighbors(node, running).without(node);
-    if let Some(hub) = running.iter().find(|node| peers(*node).len() >= group_size) {
-        let reached = names(peers(hub));
-        return format!("{hub} reaches {reached}, but no {} running nodes all reach each other.", group_size + 1);
-    }
-    let qualifier = if recovering.is_empty() { "" } else { " with the log" };
-    if group_size == 1 {
-        format!("No two running nodes{qualifier} reach each other in both directions.")
-    } else {
-        format!("No running node{qualifier} reaches more than {} of the others in both directions.", group_size - 1)
-    }
 }
 
 /// Returns the `nodes` that can receive messages from at least `quorum` of `senders`.
@@ -150,7 +112,7 @@ fn may_recover(world: &World, node: NodeId) -> bool {
 
 /// Returns the fewest actions that restore a quorum: resuming or restarting nodes, and healing the network if that
 /// takes no more actions. The result is empty if too many nodes have lost their state.
-pub(crate) fn restore_quorum(world: &World, running: NodeSet, quorum: usize) -> Vec<Verb> {
+fn restore_quorum(world: &World, running: NodeSet, quorum: usize) -> Vec<Verb> {
     let voters = potential_voters(world, quorum);
     let revive_quorum = |nodes: NodeSet| -> Vec<Verb> {
         cheapest_first(world, running, nodes).take(quorum).filter_map(|node| revive(world, node)).collect()
@@ -196,6 +158,6 @@ fn potential_voters(world: &World, quorum: usize) -> NodeSet {
 }
 
 /// Returns the nodes that are non-voting learners because they have lost their disks.
-pub(crate) fn learners(world: &World) -> NodeSet {
+fn learners(world: &World) -> NodeSet {
     world.wiped().iter().filter(|node| world.cluster().role(*node) == Some(NodeRole::Learner)).collect()
 }

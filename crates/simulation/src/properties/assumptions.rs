@@ -67,6 +67,28 @@ const TABLE: &[(Assumption, &str, &str)] = &[
 ];
 
 impl Assumption {
+    /// Returns what has happened in a run that breaks this assumption, as a clause.
+    pub fn breach(self) -> &'static str {
+        match self {
+            Assumption::MajorityUp => "half of the nodes or more were down at once",
+            Assumption::SequencerUp => "the sequencer has crashed",
+            Assumption::CrashStop => "a crashed node has restarted",
+            Assumption::StableStorage => "a node has lost its disk",
+            Assumption::ReliableLinks => "a link was cut, or can lose messages",
+            Assumption::NoDuplicates => "links can duplicate messages",
+            Assumption::FifoLinks => "a message has overtaken another one on its link",
+            Assumption::DelayWithinDelta => "delays were not bounded by Δ",
+            Assumption::DelayWithinDeltaAfterGst => "a message took longer than Δ, so GST had not come yet",
+            Assumption::PerfectClocks => "a clock was changed",
+            Assumption::DriftWithinRho => "a clock has jumped or drifted beyond its bound",
+            Assumption::LeaseClocks => "the clocks are too inaccurate for leases",
+            Assumption::StepsWithinDelta => "a node was paused or too slow",
+            Assumption::AtMostF => "more than f nodes were down at once",
+            Assumption::DeltaIsKnown => "the network is not synchronous",
+            Assumption::WithinItsRound => "a message has arrived after its round",
+        }
+    }
+
     /// Returns all assumptions with their short names.
     pub fn names() -> impl Iterator<Item = (Assumption, &'static str)> {
         TABLE.iter().map(|(assumption, name, _)| (*assumption, *name))

@@ -7,6 +7,7 @@
 //! the script, none of which refer back to it. A [`Timeline`] keeps checkpoints of a world, so that a run can be
 //! rewound.
 
+pub(crate) mod account;
 mod application;
 mod as_verb;
 mod chosen;
@@ -43,4 +44,3 @@ pub use trace::{Event, EventKind, MessageRecord, MessageStatus, Milestone, Miles
 pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, MessageCounts, Options, Period};
 pub use values::{Op, Values, letters};
 pub use world::{Adversary, Judge, NoHonestQuorum, Pick, TimingAssumption, TimingBreach, TooManyByzantine, World};
-pub(crate) use world::{Arrival, Expiry, Measurements, MessageRule, Obligation};

@@ -92,8 +92,6 @@ pub struct Network {
     pub(super) unstable: Vec<(u64, u64)>,
     /// Whether messages are lost even after GST. An experiment sets this to tell lateness from loss.
     pub(super) loses_after_gst: bool,
-    /// Whether the packets that are drawn to be lost arrive nevertheless. Only an experiment sets this.
-    pub(super) suppresses_loss: bool,
 }
 
 /// A TCP-like connection that a partition or a cut is blocking.
@@ -122,7 +120,6 @@ impl Network {
             fixed_delays: Vec::new(),
             lateness: None,
             loses_after_gst: false,
-            suppresses_loss: false,
             unstable: if config.gst_us > 0 { vec![(0, config.gst_us)] } else { Vec::new() },
         }
     }
@@ -292,7 +289,7 @@ impl Network {
 
     /// Draws whether a packet is lost, at a time when the model allows that.
     pub(super) fn draw_loss(&mut self) -> bool {
-        self.random.chance(self.config.loss_ppm) && !self.suppresses_loss
+        self.random.chance(self.config.loss_ppm)
     }
 
     /// Returns whether the model allows the loss of a message that is sent now.

@@ -98,7 +98,7 @@ impl Event {
     pub(super) const UNHEARD: u8 = 2;
 
     /// The `data` of an [`EventKind::TakeOver`] in which the run continues by itself.
-    pub(crate) const HANDED_BACK: u32 = 1;
+    pub const HANDED_BACK: u32 = 1;
 
     /// Returns whether a node starts again after a crash.
     pub(crate) fn is_restart(&self) -> bool {

@@ -33,9 +33,7 @@ mod verbs;
 mod withholding;
 
 pub use byzantine::{NoHonestQuorum, TooManyByzantine};
-pub(crate) use experiment::{Arrival, Expiry, Measurements, MessageRule};
 pub use flp_scheduler::{Adversary, Pick};
-pub(crate) use obligations::Obligation;
 pub use timing::{TimingAssumption, TimingBreach};
 
 use super::application::Applications;
@@ -55,6 +53,7 @@ use super::types::{EndReason, Options};
 use super::values::Values;
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
 use crate::scenario::{Action, Condition, Intervention, Scenario, Step};
+use crate::simulation::account::{Account, EpochEvent};
 use byzantine::ByzantineNodes;
 use consensus_protocols::erased::cluster::Cluster;
 use consensus_protocols::protocol::pseudocode::AppliedRule;
@@ -121,6 +120,8 @@ pub struct World {
 
     // Recording and property checking.
     trace: Trace,
+    /// Recorded only together with the trace.
+    account: Account,
     /// The details of the current event, which the tracer reads.
     pub(crate) notes: StepNotes,
     /// Recorded only together with the trace.
@@ -139,7 +140,7 @@ pub struct World {
     /// Evaluates `expect` steps.
     judge: Option<Judge>,
     /// Recorded only in an experiment on a stall.
-    measurements: Option<Box<Measurements>>,
+    measurements: Option<Vec<experiment::Arrival>>,
 }
 
 impl World {
@@ -188,7 +189,7 @@ impl World {
     }
 
     /// Returns whether the run has reached its event limit.
-    fn at_event_limit(&self) -> bool {
+    pub fn at_event_limit(&self) -> bool {
         u64::from(self.events) >= self.scenario.stop.max_events()
     }
 
@@ -348,8 +349,16 @@ impl World {
     }
 
     fn record_milestone(&mut self, node: NodeId, kind: MilestoneKind) {
-        if self.options.trace {
-            self.trace.milestones.push(Milestone { event: self.last_event(), node, kind });
+        if !self.options.trace {
+            return;
+        }
+        let event = self.last_event();
+        self.trace.milestones.push(Milestone { event, node, kind });
+        match kind {
+            MilestoneKind::Fault => self.account.record_fault(event, self.trace.events[event as usize]),
+            MilestoneKind::Elected { epoch } => self.account.record_leader(EpochEvent { event, node, epoch }),
+            MilestoneKind::Violated { property } => self.account.record_violation(event, property),
+            MilestoneKind::Delivered { .. } => {}
         }
     }
 

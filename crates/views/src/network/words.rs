@@ -3,9 +3,10 @@
 //! Δ is the bound on delays, GST is the time from which it holds, and a *lapse* is a period in which it is violated.
 
 use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing, models};
-use crate::claims::verdict::{breach, lost_guarantee};
 use crate::english::{short_seconds, upper};
+use consensus_protocols::protocol::Problem;
 use consensus_protocols::protocol::ProtocolInfo;
+use consensus_simulation::properties::Assumption;
 use consensus_simulation::scenario::Model;
 use consensus_simulation::simulation::LapseCause;
 
@@ -107,7 +108,7 @@ pub fn note_parts(protocol: &ProtocolInfo, timing: Timing, outlook: Option<Outlo
         if matches!(timing, Timing::Ended { .. } | Timing::Unenforced) { self::timing(timing) } else { None };
     let title = protocol.title;
     if let Some(Outlook::Unsafe(assumption)) = outlook {
-        let outside = format!("{title} is outside its model: {}.", breach(assumption));
+        let outside = format!("{title} is outside its model: {}.", assumption.breach());
         let timing_is_cause = crate::state::safety::rests_on_bounds(protocol) && timing != Timing::Unenforced;
         let explanation = if timing_is_cause { timing_text.unwrap_or(outside) } else { outside };
         return Some(Note {
@@ -165,4 +166,13 @@ pub fn clock(clock: &NodeClock) -> [String; 3] {
         format!("{}{}.{:03} ms", sign(clock.ahead_us < 0), ahead / 1000, ahead % 1000),
         format!("{}{} ppm", sign(clock.ppm < 0), clock.ppm.unsigned_abs()),
     ]
+}
+
+/// Returns a sentence that names the guarantee that is lost when `assumption` is broken.
+fn lost_guarantee(assumption: Assumption, protocol: &ProtocolInfo) -> &'static str {
+    match (assumption, protocol.problem) {
+        (Assumption::LeaseClocks, _) => "Linearizable reads are no longer promised.",
+        (_, Problem::Consensus) => "Agreement is no longer promised.",
+        _ => "Safety is no longer promised.",
+    }
 }

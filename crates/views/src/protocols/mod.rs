@@ -34,7 +34,6 @@ pub mod zab;
 
 pub(crate) use view::ProtocolView;
 
-use crate::claims::OrderClaim;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
 use crate::state::entry_status::Identity;
@@ -104,13 +103,6 @@ impl OpenWork {
     /// Returns the nodes' work in progress, if the protocol shows any. With a `viewer`, only that node's is included.
     pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
         (view(world.scenario().protocol).work)(world, viewer)
-    }
-}
-
-impl OrderClaim {
-    /// Returns the statements that explain how a leaderless protocol orders commands in this run.
-    pub fn about(world: &World) -> Vec<OrderClaim> {
-        (view(world.scenario().protocol).claims)(world)
     }
 }
 

@@ -6,12 +6,9 @@ use super::narration::Narration;
 use super::past::Past;
 use super::picture::Picture;
 use super::work::OpenWork;
-use crate::claims::OrderClaim;
-use crate::claims::log::Election;
 use crate::perspective::Perspective;
 use crate::state::cluster::Cluster;
 use consensus_protocols::protocol::{Datum, NodeId};
-use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::World;
 use consensus_simulation::trace::TraceMessage;
 
@@ -35,8 +32,6 @@ pub struct ProtocolView {
     pub variable: fn(&str, &Datum, &Subject<'_>) -> Option<String>,
     /// What a node does when a timer with the purpose `Election` fires, as in "starts an election".
     pub election: &'static str,
-    /// Returns how a replicated log finds its leader.
-    pub election_rule: fn(&Scenario) -> Option<Election>,
     /// Whether each log index is decided independently of the earlier ones, as in Multi-Paxos.
     pub decides_by_position: bool,
     /// Whether messages identify an entry by its epoch and a counter within that epoch, as in Zab.
@@ -60,10 +55,6 @@ pub struct ProtocolView {
     pub(crate) votes: &'static [&'static str],
     /// The templates for narrating a run step by step.
     pub narration: Narration,
-    /// Returns the statements that explain how a leaderless protocol orders commands in this run.
-    pub(crate) claims: fn(&World) -> Vec<OrderClaim>,
-    /// The explanation to show if the logs diverge although no node has crashed.
-    pub fork: Option<OrderClaim>,
     /// Which node leads next, in a sentence for the comparison of protocols.
     pub succession: &'static str,
     /// The real systems that use the protocol, in one line. `docs/deviations.md` lists the sources.

@@ -1,7 +1,5 @@
 //! The user-facing text of the settings dialog, and the translation of validation errors into the dialog's terms.
 
-use consensus_protocols::protocol::ProtocolInfo;
-
 pub const TITLE: &str = "Settings of the run";
 pub const NOTE: &str = "They apply to a new run.";
 pub const NETWORK: &str = "Network";
@@ -62,13 +60,6 @@ pub fn label(name: &str) -> String {
         Some((name, unit @ ("ms" | "ppm"))) => format!("{} ({unit})", humanise(name)),
         _ => humanise(name),
     }
-}
-
-/// Replaces the names of a protocol's settings in `text` by their labels, in quotation marks and without units.
-pub fn with_labels(text: &str, protocol: &ProtocolInfo) -> String {
-    // A name without an underscore can also be an ordinary word.
-    let names = protocol.settings.iter().map(|setting| setting.name).filter(|name| name.contains('_'));
-    names.fold(text.to_owned(), |text, name| text.replace(name, &format!("“{}”", label(name.trim_end_matches("_ms")))))
 }
 
 /// Rewrites a scenario's validation error for the dialog, by replacing each field path with the field's label.

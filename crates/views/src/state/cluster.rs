@@ -224,7 +224,7 @@ fn node_snapshot(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node 
         // A restart resets the commit index: the node has entries and no commits, although the cluster has commits.
         restarted: summary.as_ref().is_some_and(|summary| summary.last > 0 && summary.committed == 0)
             && world.max_delivered_index() > 1
-            && run::faults(world).any(|(_, fault)| fault.node == id && fault.kind == EventKind::Crash),
+            && world.account().faults().any(|(_, fault)| fault.node == id && fault.kind == EventKind::Crash),
         last_seen: perspective.last_seen(id, shown),
         reaches: None,
     }
@@ -271,7 +271,7 @@ fn sides_and_cuts(world: &World, quorum: Option<usize>) -> (Vec<Side>, Vec<(Node
     let links = run::nodes(world).flat_map(|from| run::nodes(world).map(move |to| (from, to)));
     let cuts = links.filter(|&(from, to)| on_same_side(from, to) && world.network().blocked(from, to)).collect();
     let sides = sides.iter().map(|&nodes| {
-        let active = nodes.intersection(run::taking_part(world));
+        let active = nodes.intersection(world.voters());
         let enough = match (quorum, world.needed_node()) {
             (Some(quorum), _) => world.largest_neighborhood(active).len() >= quorum,
             (None, Some(node)) => active.contains(node),

@@ -1,7 +1,7 @@
 //! Small, widely used queries on a [`World`], the state of a simulated run.
 
 use consensus_protocols::protocol::{LivenessCondition, MessageKind, NodeId, NodeSet, Problem};
-use consensus_simulation::simulation::{ClientOperation, Event, LeadershipInterval, MilestoneKind, World};
+use consensus_simulation::simulation::{ClientOperation, LeadershipInterval, World};
 
 /// The number of most recent leadership intervals that are searched for current leaders.
 const RECENT_LEADERSHIPS: usize = 25;
@@ -26,14 +26,9 @@ pub fn nodes(world: &World) -> impl Iterator<Item = NodeId> + Clone + use<> {
     NodeId::all(world.scenario().nodes.into())
 }
 
-/// Returns the nodes that are up and not paused.
-pub fn running(world: &World) -> NodeSet {
-    world.up().iter().filter(|node| !world.paused(*node)).collect()
-}
-
-/// Returns the running members that are not recovering.
-pub fn taking_part(world: &World) -> NodeSet {
-    running(world).intersection(world.members()).intersection(world.recovered())
+/// Returns the nodes that have started, and are down.
+pub fn crashed(world: &World) -> NodeSet {
+    nodes(world).filter(|node| world.started(*node) && !world.up().contains(*node)).collect()
 }
 
 /// Returns the epoch and the vote that a crashed node has on its disk, if it keeps them there.
@@ -54,12 +49,6 @@ pub fn recent_leaderships(world: &World) -> impl Iterator<Item = &LeadershipInte
 pub fn pending_operations(world: &World) -> impl Iterator<Item = &ClientOperation> {
     let history = world.clients().history().iter().rev();
     history.filter(|operation| operation.answered.is_none()).take(world.clients().outstanding())
-}
-
-/// Returns the faults and repairs so far with their event indexes, oldest first.
-pub fn faults(world: &World) -> impl DoubleEndedIterator<Item = (u32, Event)> {
-    let faults = world.trace().milestones.iter().filter(|milestone| milestone.kind == MilestoneKind::Fault);
-    faults.filter_map(|milestone| Some((milestone.event, *world.trace().events.get(milestone.event as usize)?)))
 }
 
 /// Returns the trace's description of the fault in `event` with a leading space, or an empty string if there is none.

@@ -1,18 +1,14 @@
 //! Selects the violated property to show to the user, and finds two nodes whose logs demonstrate the violation.
 
 use crate::colour;
-use crate::state::deliveries::delivery;
 use crate::state::names::name_commands;
 use crate::state::run;
 use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::account;
 use consensus_simulation::properties::{Assumption, Name, Property, Status};
-use consensus_simulation::simulation::{Delivery, World};
-use consensus_simulation::sorting::CompactSort;
+use consensus_simulation::simulation::World;
 
 pub use super::safety::outside_model;
-
-/// The number of most recent log indexes that are searched for a disagreement.
-const MAX_SEARCHED_INDEXES: u64 = 1000;
 
 /// The guarantees whose violation means that two nodes have different logs.
 pub const LOG_AGREEMENT_PROPERTIES: [Name; 2] = [Name::StateMachineSafety, Name::TotalOrder];
@@ -55,17 +51,20 @@ impl BrokenGuarantee {
         let first_violated = world.monitor().violated()?.name;
         let broken: Vec<BrokenGuarantee> = world.properties(None).into_iter().filter_map(as_violation).collect();
 
+        // Only some broadcasts promise an order.
+        let is_about_order = |guarantee: &&BrokenGuarantee| {
+            run::problem(world) != Problem::Broadcast || guarantee.name == Name::TotalOrder.text()
+        };
+        let fork = world.account().disagreement();
+        let forks = || {
+            broken.iter().filter(is_about_order).filter(|one| fork.is_some_and(|[_, second]| one.event >= second.event))
+        };
         // Among equivalent properties, prefer State Machine Safety, which refers to log indexes. User-written protocols
         // keep the original order, to match the verdict that the workbench shows for them.
         let is_built_in = world.scenario().protocol.source().is_none();
-        let preferred =
-            broken.iter().filter(|guarantee| is_built_in && guarantee.name == Name::StateMachineSafety.text());
-        let with_disagreement = preferred.chain(&broken).find_map(|guarantee| {
-            let disagreement = find_disagreement(world, guarantee.name, guarantee.event)?;
-            Some((guarantee, disagreement))
-        });
-        let (selected, disagreement) = match with_disagreement {
-            Some((guarantee, disagreement)) => (guarantee, Some(disagreement)),
+        let preferred = forks().find(|guarantee| is_built_in && guarantee.name == Name::StateMachineSafety.text());
+        let (selected, disagreement) = match preferred.or(forks().min_by_key(|guarantee| guarantee.event)) {
+            Some(guarantee) => (guarantee, fork.map(|fork| Disagreement::of(world, fork))),
             None => (broken.iter().find(|guarantee| guarantee.name == first_violated)?, None),
         };
         Some(BrokenGuarantee {
@@ -78,13 +77,17 @@ impl BrokenGuarantee {
     }
 }
 
-/// Returns when the logs of two nodes first diverged, in µs, if they have.
-pub fn fork_time(world: &World) -> Option<u64> {
-    world.monitor().violated()?;
-    let broken = world.properties(None).into_iter().filter_map(as_violation);
-    let forks = broken.filter(|broken| LOG_AGREEMENT_PROPERTIES.map(Name::text).contains(&broken.name));
-    let event = forks.map(|fork| fork.event).min()?;
-    Some(world.trace().events.get(event as usize)?.at)
+impl Disagreement {
+    fn of(world: &World, [first, second]: account::Disagreement) -> Disagreement {
+        let mut operations = world.clients().history().iter().rev();
+        Disagreement {
+            index: first.index,
+            sides: [first, second].map(|side| (side.node, colour::name(side.command, world.values()))),
+            later: second.at - first.at,
+            was_answered: operations
+                .any(|operation| operation.command == first.command && operation.answered.is_some()),
+        }
+    }
 }
 
 /// Returns the basic description of a violated property, or `None` if the property is not violated.
@@ -93,39 +96,6 @@ fn as_violation(Property { name, source, status, .. }: Property) -> Option<Broke
     // A property's source has the form "Claim. Paper, section".
     let (statement, source) = source.rsplit_once(". ").unwrap_or((source, ""));
     Some(BrokenGuarantee { name, says: statement, source, why, more: 0, event, disagreement: None, outside: None })
-}
-
-/// Finds a log index at which the node that violated `property` in `event` disagrees with another node.
-fn find_disagreement(world: &World, property: &str, event: u32) -> Option<Disagreement> {
-    // Only some broadcasts promise an order.
-    if run::problem(world) == Problem::Broadcast && property != Name::TotalOrder.text() {
-        return None;
-    }
-    let trace = world.trace();
-    let node = trace.events.get(event as usize)?.node;
-    // The conflicting command is among the node's most recent deliveries.
-    let last_index = world.application(node).position;
-    let first_index = last_index.saturating_sub(MAX_SEARCHED_INDEXES).max(1);
-    let mut sides = (first_index..=last_index).find_map(|index| conflict_at(world, node, index))?;
-    sides.compact_sort_by_key(|(_, delivery)| delivery.event);
-    let [first, second] = sides.map(|(_, delivery)| delivery);
-    let time_of = |delivery: Delivery| trace.events.get(delivery.event as usize).map_or(0, |event| event.at);
-    let mut operations = world.clients().history().iter().rev();
-    Some(Disagreement {
-        index: first.position,
-        sides: sides.map(|(node, delivery)| (node, colour::name(delivery.command, world.values()))),
-        later: time_of(second).saturating_sub(time_of(first)),
-        was_answered: operations.any(|operation| operation.command == first.command && operation.answered.is_some()),
-    })
-}
-
-/// Returns the earliest delivery at `index` that differs from that of `node`, followed by the delivery of `node`.
-fn conflict_at(world: &World, node: NodeId, index: u64) -> Option<[(NodeId, Delivery); 2]> {
-    let ours = delivery(world, node, index)?;
-    let deliveries = run::nodes(world).filter_map(|peer| Some((peer, delivery(world, peer, index)?)));
-    let conflicting = deliveries.filter(|(_, theirs)| theirs.command != ours.command);
-    let earliest = conflicting.min_by_key(|(_, theirs)| theirs.event)?;
-    Some([earliest, (node, ours)])
 }
 
 #[cfg(test)]

@@ -74,7 +74,11 @@ fn conclude_narration(cx: &AppContext) -> String {
     let notice = if stall.stuck { labels::STALLED } else { labels::NO_STOP_NEAR };
     // Lessons, challenges and the other panes have no headline, so their notice must include the cause.
     let has_headline = state.activity().is_none() && state.layout.pane == Pane::Stage;
-    if has_headline { notice.to_owned() } else { format!("{} {notice}", stall.why) }
+    if has_headline {
+        notice.to_owned()
+    } else {
+        format!("{} {notice}", Playback::of(cx).read(|session, _| stall.why(session.world())))
+    }
 }
 
 /// Goes to the previous beat, or to the end of the previous slide. Shows a notice if there is neither.

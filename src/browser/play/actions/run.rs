@@ -18,7 +18,7 @@ use consensus_narration::command;
 use consensus_narration::details::arrival;
 use consensus_narration::headline::{self, Try};
 use consensus_presentation::controls::menu::SLOW_US;
-use consensus_presentation::player::changes::{Outcome, act_together, restart_with};
+use consensus_presentation::player::changes::{Outcome, act_together, begin_stall_replay, restart_with};
 use consensus_presentation::player::{Player, take_over};
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocols::registry;
@@ -95,6 +95,7 @@ pub(crate) fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
             intervene_together(cx, steps);
         }
         Try::RestartWith(setting) => replay(cx, |player| restart_with(player, *setting)),
+        Try::Replay(scenario) => replay(cx, |player| begin_stall_replay(player, scenario)),
         Try::Seek(event) => go_back(cx, *event),
         Try::Scenarios => navigate(cx, Page::Scenarios(Filter::default())),
         Try::Lesson(id) => navigate(cx, Destination::Lesson((*id).to_owned(), 0)),
@@ -119,7 +120,7 @@ pub(crate) fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
         Try::Explain(event) => explain_event(cx, *event),
     }
     // Resume after a change to the current run, so that the user sees its effect.
-    if matches!(suggestion, Try::Act(_) | Try::ActAt(..) | Try::BreakRule(..) | Try::RestartWith(_)) {
+    if matches!(suggestion, Try::Act(_) | Try::ActAt(..) | Try::BreakRule(..) | Try::RestartWith(_) | Try::Replay(_)) {
         resume_playback(cx);
     }
 }

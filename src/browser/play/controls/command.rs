@@ -87,6 +87,8 @@ fn Field(FieldProps { node, example, sides }: &FieldProps) -> Html {
         });
         html! { <button type="button" class="link" {onclick}>{ words::WITH_SPARE_NODE }</button> }
     });
+    // The hint would cover the effect of a command that has just been sent.
+    let shows_hint = error.is_none() && (!text.is_empty() || run.world().interventions().is_empty());
     let value = (*text).clone();
     let message = error.as_ref().map(|error| AttrValue::from(error.to_string()));
     let on_change = move |typed| {
@@ -94,10 +96,13 @@ fn Field(FieldProps { node, example, sides }: &FieldProps) -> Html {
         error.set(None);
     };
     html! {
-        <form class="command" title={words::HINT} {onsubmit}>
+        <form class="command" {onsubmit}>
             <TextField {label} content={Content::Code} placeholder={example.clone()} {value}
                 error={message} {on_change}>
                 { offer }
+                if shows_hint {
+                    <small class="syntax">{ words::HINT }</small>
+                }
             </TextField>
             if sides.is_empty() {
                 <button type="submit">{ node.map_or_else(|| words::SEND.to_owned(), words::send_to) }</button>

@@ -11,18 +11,12 @@ use axis::{Annotations, Axis};
 use consensus_presentation::network_panel::Baseline;
 use consensus_presentation::player::Player;
 use consensus_presentation::timeline::curve::ProgressChart;
-use consensus_presentation::timeline::outages::Outage;
 use consensus_presentation::timeline::words;
-use consensus_protocols::protocol::Problem;
+use consensus_simulation::account::Outage;
 use consensus_views::geometry::px;
 use std::rc::Rc;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
-
-/// A shorter pause in the commits gets no label.
-const MIN_PAUSE_US: u64 = 1000;
-/// The same for the deliveries of a broadcast, which can be stuck for some nodes while the others go on.
-const MIN_BROADCAST_PAUSE_US: u64 = 1_000_000;
 
 // Lengths are in pixels, and y grows downwards.
 const HEIGHT: f64 = 62.0;
@@ -80,18 +74,12 @@ pub(super) fn Curve(
         .map_or(&[][..], |(baseline, until)| &baseline.steps[..baseline.steps.partition_point(|(at, _)| at <= until)]);
     let axis = Axis { span: story.span, width, char_width };
 
-    // An outage has a label of its own.
     let last_outage = outages.iter().find(|outage| outage.from <= story.now);
     let is_in_outage = last_outage.is_some_and(|outage| outage.to >= story.now);
-    let min_pause_us = if story.problem == Problem::Broadcast { MIN_BROADCAST_PAUSE_US } else { MIN_PAUSE_US };
-    let stalled_since = story.still_since.filter(|since| story.now >= since + min_pause_us);
-    let stalled_since = if is_in_outage { None } else { stalled_since };
-    let outage_text = last_outage.map(|outage| format!("; {}", outage.last_label())).unwrap_or_default();
-    let count_label = match stalled_since {
-        Some(since) => words::nothing_for(story.now.saturating_sub(since)),
-        None => words::count(story.problem, story.count),
-    };
-    let shows_label = stalled_since.is_some() || !is_counted;
+    let outage_text =
+        last_outage.map(|outage| format!("; {}", words::last_outage_labels(*outage)[0])).unwrap_or_default();
+    let count_label = words::count(story);
+    let shows_label = !is_counted;
     let plot = Plot { data: story, earlier, axis, top: if shows_label { LABELLED_CURVE_TOP } else { CURVE_TOP } };
     let cursor = axis.x(story.now);
     let LabelPlacement { anchor, label_x, label_y, cursor_top } = plot.place_cursor_label(&count_label);
@@ -135,16 +123,13 @@ pub(super) fn Curve(
                     <path class="earlier-rise" d={plot.curve_path(earlier, *until)} />
                 }
                 <path class="rise" d={plot.curve_path(&story.steps, story.head)} />
-                if let Some(since) = stalled_since {
-                    <path class="flat" d={format!("M{:.1} {:.1}H{cursor:.1}", axis.x(since), plot.y(story.count))} />
-                }
                 <Annotations {axis} outages={outages.clone()} intervals={story.disruptions.clone()} gst={*gst}
-                    is_detailed={*is_detailed} {is_in_outage} has_newer_stall={stalled_since.is_some()}
+                    is_detailed={*is_detailed} {is_in_outage}
                     marks={story.marks.clone()} past_count={story.marks.partition_point(|mark| mark.at <= story.now)} />
                 <path class="now" d={format!("M{cursor:.1} {cursor_top}V{AXIS_Y}")} />
                 <circle class="now" cx={px(cursor)} cy={px(AXIS_Y)} r="5.5" />
                 if shows_label {
-                    <text class={classes!("count", anchor, stalled_since.map(|_| "stalled"))} x={px(label_x)} y={px(label_y)}>{ &count_label }</text>
+                    <text class={classes!("count", anchor)} x={px(label_x)} y={px(label_y)}>{ &count_label }</text>
                 }
             </svg>
             <input id="scrub" type="range" min="0" max={(story.span / 1000).to_string()} step="1"

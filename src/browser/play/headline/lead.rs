@@ -1,4 +1,4 @@
-//! The sentences below the headline's title.
+//! The text below the headline's top line: the explanation of the latest beat, and the status.
 
 use crate::browser::platform::dom;
 use crate::browser::widgets::glossary::Explained;
@@ -13,14 +13,13 @@ use yew::prelude::*;
 pub(super) struct LeadProps {
     pub headline: Rc<Headline>,
     pub lang: Option<String>,
-    pub shows_whole_text: bool,
     /// Whether the style sheet gives the text its height. The whole text then opens on top of what is below it.
     pub has_fixed_height: bool,
 }
 
-/// Renders the first sentences, and a button that opens the rest. Screen readers always get all of them.
+/// Renders as much of the text as fits, and a button that opens the rest. Screen readers always get all of it.
 #[component]
-pub(super) fn Lead(LeadProps { headline, lang, shows_whole_text, has_fixed_height }: &LeadProps) -> Html {
+pub(super) fn Lead(LeadProps { headline, lang, has_fixed_height }: &LeadProps) -> Html {
     let is_open = use_state(|| false);
     let element = use_node_ref();
     let (width, height) = dom::use_size(&element);
@@ -30,29 +29,46 @@ pub(super) fn Lead(LeadProps { headline, lang, shows_whole_text, has_fixed_heigh
         Some(TextBox { width, lines, font: dom::font_size(&element) })
     });
 
-    let wanted = if *shows_whole_text { Brief::whole(headline) } else { Brief::of(headline) };
-    let closed = text_box.map_or(wanted, |text_box| wanted.within(headline, text_box, READ_MORE));
-    let has_more = closed != Brief::whole(headline);
+    let whole = Brief::whole(headline);
+    let closed = text_box.map_or_else(|| whole.clone(), |text_box| whole.within(text_box, READ_MORE));
+    let has_more = closed != whole;
     let expanded = *is_open && has_more;
-    let shown = if expanded { Brief::whole(headline) } else { closed };
-    let Brief { bold, plain, rest } = shown;
-    let hidden = format!("{} {rest}", &headline.lead.0[bold.len()..]);
+    let cuts_first = (&closed.bold, &closed.detail) != (&whole.bold, &whole.detail);
+    let Brief { bold, detail, status } = if expanded { whole.clone() } else { closed };
+    let rest =
+        |shown: &str, all: &str| html! { if shown != all { <span class="hidden">{ &all[shown.len()..] }</span> } };
+    let button = html! {
+        <>
+            { " " }
+            <button type="button" class={classes!("link", (!expanded).then_some("continues"))} id="whole-text"
+                aria-expanded={expanded.to_string()} onclick={move |_| is_open.set(!expanded)}>
+                { if expanded { READ_LESS } else { READ_MORE } }
+            </button>
+        </>
+    };
+    let before = format!("{} {bold}", headline.top_line());
     html! {
-        <p class={classes!("lead", has_fixed_height.then_some("fitted-text"))} lang={lang.clone()} ref={element}>
+        <p class={classes!("lead", has_fixed_height.then_some("fitted-text"))} ref={element}>
             <span class={classes!(expanded.then_some("open"))}>
-                if !bold.is_empty() {
-                    <b><Explained text={bold.to_owned()} before={headline.title.clone()} /></b>{ " " }
+                <span lang={lang.clone()}>
+                    if !bold.is_empty() {
+                        <b><Explained text={bold.clone()} before={headline.heading.clone()} /></b>
+                    }
+                    { rest(&bold, &whole.bold) }{ " " }
+                    <Explained text={detail.clone()} before={before.clone()} />{ rest(&detail, &whole.detail) }
+                </span>
+                if cuts_first {
+                    { button.clone() }
                 }
-                <Explained text={plain.to_owned()} before={format!("{} {bold}", headline.title)} />
-                if has_more && !expanded {
-                    <span class="hidden">{ " " }{ hidden.trim() }</span>
-                }
-                if has_more {
-                    { " " }
-                    <button type="button" class={classes!("link", shown.ends_mid_sentence().then_some("continues"))}
-                        id="whole-text" aria-expanded={expanded.to_string()} onclick={move |_| is_open.set(!expanded)}>
-                        { if expanded { READ_LESS } else { READ_MORE } }
-                    </button>
+                { " " }
+                if !whole.status.is_empty() {
+                    <span id="status" class={classes!((cuts_first && status != whole.status).then_some("continues"))}>
+                        <Explained text={status.clone()} before={format!("{before} {detail}")} />
+                        { rest(&status, &whole.status) }
+                        if has_more && !cuts_first {
+                            { button }
+                        }
+                    </span>
                 }
             </span>
         </p>

@@ -40,7 +40,7 @@ pub(crate) fn NetworkPanel(&NetworkPanelProps { embed, can_replay }: &NetworkPan
             <div class="network-panel">
                 // A sheet pushes the headline out of view, and covers the playback bar.
                 <p class="network-verdict">
-                    <span aria-hidden="true">{ &run.view.headline.title }</span>
+                    <span aria-hidden="true">{ run.view.headline.top_line() }</span>
                     { play_button(cx, run, "sheet-play") }
                 </p>
                 <chart::Chart {chart} />

@@ -10,7 +10,7 @@ use consensus_protocols::protocol::NodeId;
 use consensus_stage::layout::Sizes;
 use consensus_views::english;
 use consensus_views::protocols::paxos::attempts::{
-    Acceptor, Attempt, Attempts, COLUMNS_PER_BALLOT, Column, has_missed_accept, is_last_with_decision, shows_decision,
+    Acceptor, Attempt, Attempts, COLUMNS_PER_BALLOT, Column, is_last_with_decision, shows_decision,
 };
 use consensus_views::protocols::paxos::words;
 use yew::prelude::*;
@@ -144,7 +144,7 @@ fn acceptance_cell(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html
         _ if acceptor.too_late && (acceptor.promised || !detailed) => html! {
             <>{ mark(Mark::No) }<span class="hidden">{ words::TOO_LATE }</span></>
         },
-        _ if has_missed_accept(node, attempt, attempts) => html! { <span class="soft">{ words::MISSED }</span> },
+        _ if acceptor.missed_accept => html! { <span class="soft">{ words::MISSED }</span> },
         _ if !detailed => html! { <span class="soft">{ words::OPEN }</span> },
         _ => html! {},
     }

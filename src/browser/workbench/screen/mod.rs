@@ -21,6 +21,7 @@ use crate::browser::play::headline::{deliver_all_button, tools};
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::Explained;
 use crate::browser::widgets::notice::notice_line;
+use consensus_narration::headline::brief::Brief;
 use consensus_workbench as run;
 use consensus_workbench::{Scope, words as run_words};
 use yew::prelude::*;
@@ -48,9 +49,9 @@ pub(crate) fn WorkbenchScreen(WorkbenchScreenProps { stage, by_hand }: &Workbenc
     };
     let headline = &run.view.headline;
     let clock = &run.view.clock;
-    let (lead_start, lead_rest) = &headline.lead;
-    let lead = format!("{lead_start} {lead_rest}").trim().to_owned();
-    let suggestion = headline.suggestion.clone().map(|suggestion| {
+    let Brief { bold, detail, status } = Brief::whole(headline);
+    let lead = format!("{bold} {detail} {status}").trim().to_owned();
+    let suggestion = headline.suggestions.first().cloned().map(|suggestion| {
         let cx = cx.clone();
         let action = suggestion.what;
         html! {
@@ -68,7 +69,7 @@ pub(crate) fn WorkbenchScreen(WorkbenchScreenProps { stage, by_hand }: &Workbenc
             </div>
             if state.bench == WorkbenchStatus::Running {
                 <section class="bench-run" aria-label={run_words::RUN}>
-                    <h2><Explained text={headline.title.clone()} /></h2>
+                    <h2><Explained text={headline.top_line().to_owned()} /></h2>
                     <div class="aids">
                         if !lead.is_empty() {
                             <p class={classes!("soft", duplicate_class)}>{ lead }</p>

@@ -171,6 +171,6 @@ fn a_link_holds_interventions_and_no_picks() {
 fn the_diagnosis_names_the_adversary() {
     let mut session = Session::try_new(scenario("paxos", 3, 7, &["red", "blue"], 1500)).expect("a session");
     session.seek(40);
-    let why = session.diagnosis().map(|diagnosis| diagnosis.why).unwrap_or_default();
-    assert!(why.contains("waits for the adversary"), "{why}");
+    let cause = session.diagnosis().map(|diagnosis| diagnosis.cause.name());
+    assert!(matches!(cause, Some("waiting for a message" | "waiting for a timer")), "{cause:?}");
 }

@@ -89,7 +89,9 @@ fn run_variants() -> Vec<VariantResult> {
         let scenario = scenario(info, variant);
         let title = scenario.title.clone();
         let session = run(scenario);
-        let diagnosis = session.diagnosis().map(|diagnosis| format!("{}: {}", diagnosis.cause, diagnosis.why));
+        let diagnosis = session
+            .diagnosis()
+            .map(|diagnosis| format!("{}: {}", diagnosis.cause.name(), diagnosis.why(session.world())));
         let liveness = Name::of(variant.breaks).is_some_and(|name| name.liveness(info.problem));
         assert!(!liveness || diagnosis.is_some(), "{} {} stalls without a diagnosis", info.id, variant.id);
         let properties = session.properties();

@@ -134,7 +134,7 @@ fn the_write_in_the_cut_off_data_centre_is_not_lost_with_consensus() {
 #[test]
 fn two_of_three_nodes_are_no_majority_of_four() {
     let stalled = run("outages/bonsai-four-nodes").report().stalled.expect("stalled");
-    assert!(stalled.why.contains("3 of 4 nodes must be up"), "{}", stalled.why);
+    assert!(stalled.why.contains("A quorum is three, but at most two"), "{}", stalled.why);
 }
 
 #[test]

@@ -115,7 +115,7 @@ fn raft_stalls_with_three_of_five_nodes_down_and_resumes_after_one_restart() {
     let stalled = report("raft-no-quorum");
     let why = stalled.stalled.as_ref().expect("stalled");
     assert_eq!((why.cause, &why.nodes[..]), ("no quorum reachable", &[1, 2, 4][..]));
-    assert!(why.why.contains("3 of 5 nodes must be up"), "{}", why.why);
+    assert!(why.why.contains("A quorum is three, but at most two"), "{}", why.why);
     assert_eq!(status(&stalled, "Validity"), "stalled");
 
     let recovered = report("raft-quorum-back");

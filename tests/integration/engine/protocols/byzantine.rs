@@ -97,7 +97,7 @@ fn a_byzantine_node_and_a_crash_are_diagnosed_as_the_cause_of_a_stall() {
         json!({"settings": {"liars": 1, "second_face": 0b11000}, "script": [{"at_ms": 0, "do": "crash", "node": 4}]});
     let session = run("pbft", 5, "synchronous", overrides);
     let diagnosis = diagnose(session.world()).unwrap();
-    assert_eq!((diagnosis.kind, diagnosis.nodes), (Cause::Byzantine, NodeSet::of(NodeId(0))));
+    assert_eq!((diagnosis.cause, diagnosis.nodes), (Cause::Byzantine, NodeSet::of(NodeId(0))));
     assert!(session.world().monitor().violated().is_none());
 }
 

@@ -32,7 +32,7 @@ fn one_crash_stops_all_and_a_restart_repeats_the_same_order() {
     let crash = json!({"at_ms": 500, "do": "crash", "node": 2});
     let stopped = run(3, json!([crash]));
     assert!(stopped.world().application(n(0)).position < 10);
-    assert_eq!(stopped.diagnosis().unwrap().cause, "a node is missing");
+    assert_eq!(stopped.diagnosis().unwrap().cause.name(), "a node is missing");
     let resumed = run(3, json!([crash, {"at_ms": 3000, "do": "restart", "node": 2}]));
     let order = |node| {
         resumed.world().application(n(node)).delivered.iter().map(|delivery| delivery.command).collect::<Vec<_>>()

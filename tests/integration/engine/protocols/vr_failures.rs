@@ -47,8 +47,8 @@ fn restarting_all_replicas_stalls_with_a_diagnosis() {
     let stalled = report.stalled.as_ref().expect("stalled");
     assert_eq!(
         stalled.why,
-        "No quorum is reachable: 2 of 3 nodes must be up and connected and have the log, but no node qualifies. n0, n1 \
-         and n2 have lost the log in a crash, and too few nodes still have it for a recovery."
+        "Nothing has been committed for 35.9 s. n0, n1 and n2 are recovering, and cannot vote yet. A quorum is two, but \
+         no node can vote. Too few nodes still have the log for a recovery."
     );
     assert_eq!((stalled.cause, &stalled.nodes[..]), ("no quorum reachable", &[0, 1, 2][..]));
     assert_eq!(status(&report, "Validity"), "stalled");
@@ -74,7 +74,7 @@ fn a_crash_while_another_recovers_is_one_too_many() {
     let report = run(3, script);
     assert!(!report.violated(), "{}", report.json());
     assert_eq!(report.assumptions[1].by, "crash while another node recovers");
-    assert!(report.stalled.as_ref().is_some_and(|stalled| stalled.why.contains("n1 and n2 have lost the log")));
+    assert!(report.stalled.as_ref().is_some_and(|stalled| stalled.why.contains("n1 and n2 are recovering")));
     assert_eq!(report.nodes[0].log.len(), 2, "what n0 knows it keeps");
 }
 

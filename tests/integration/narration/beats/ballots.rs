@@ -10,7 +10,7 @@ use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::MessageStatus;
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols::past::Past;
-use consensus_views::protocols::paxos::attempts::{Attempts, has_missed_accept};
+use consensus_views::protocols::paxos::attempts::Attempts;
 use consensus_views::state::cluster::Cluster;
 use test_support::effort::TestEffort;
 
@@ -39,7 +39,7 @@ fn only_an_accept_that_arrives_is_too_late() {
                             && witness.carried(id).epoch == attempt.ballot
                     });
                     let is_late = attempt.acceptors[node.index()].too_late;
-                    let is_missed = has_missed_accept(node, attempt, &attempts);
+                    let is_missed = attempt.acceptors[node.index()].missed_accept;
                     let cell = format!("seed {seed}, event {end}, ballot {}, {node}", attempt.ballot);
                     assert!(arrives || !is_late, "{cell}: the Accept never arrives");
                     assert!(!arrives || !is_missed, "{cell}: the Accept arrives");

@@ -152,14 +152,13 @@ fn the_duel_ends_with_a_summary_of_its_livelock() {
     while player.next_beat() {
         player.pause();
         let headline = player.view().headline;
-        headlines.push(format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1));
+        headlines.push(headline.text());
     }
     for sentence in &headlines[headlines.len() - 2..] {
         for part in ["decided yet.", "n0 and n1 preempt each other", "costs progress, but not safety."] {
             assert!(sentence.contains(part), "{sentence}");
         }
     }
-    assert!(!headlines[headlines.len() - 1].contains("refused"), "the last ballot is still open");
     let world = player.session().world();
     assert!(world.max_delivered_index() == 0 && world.monitor().violated().is_none());
 }
@@ -225,5 +224,5 @@ fn after_the_last_beat_of_a_stalled_run_the_headline_explains_the_stall() {
     player.last_stop();
     assert!(player.view().headline.title.contains("broadcasts") && !player.next_beat());
     assert!(player.show_stall().unwrap().stuck);
-    assert!(player.view().headline.title.starts_with("The sequencer n0 has crashed"));
+    assert!(player.view().headline.text().contains("n0 is down. Only n0 numbers the messages"));
 }

@@ -33,8 +33,8 @@ fn next_stays_near_the_decision_while_a_crashed_node_is_sent_retransmissions() {
         let last_decision = world.trace().milestones.last().unwrap().event;
         let idle_us = world.now() - world.trace().events[last_decision as usize].at;
         assert!(idle_us <= 2_000_000, "{}: {idle_us} µs", protocol.id);
-        let title = player.view().headline.title.clone();
-        assert!(title.contains("decided"), "{}: {title}", protocol.id);
+        let title = player.view().headline.text();
+        assert!(title.contains(" decided "), "{}: {title}", protocol.id);
     }
 }
 

@@ -123,8 +123,7 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
                     Reason::Found(ref text) => {
                         let is_slowed = |from| witness.all.iter().any(|to| world.network().slowness(from, to) > 0);
                         (!text.contains("slow") || witness.all.iter().any(is_slowed))
-                            && (!text.contains("link") || !world.network().is_fully_connected())
-                            && !text.contains("not found")
+                            && (!text.contains(" cut.") || !world.network().is_fully_connected())
                     }
                     Reason::AwaitsAll => needs_all,
                     _ => false,
@@ -193,7 +192,7 @@ fn a_replica_that_cannot_recover_is_the_reason_of_its_stall() {
     let labels: Vec<_> = comparing.comparison.marks(620.0).into_iter().map(|mark| mark.label).collect();
     assert_eq!(labels, ["the leader crashes", "the leader restarts", "the leader and one follower are cut off"]);
     let (when, reason) = words::stalls(comparing.stalls(3), comparing.comparison.span).pop().unwrap();
-    assert!(when.ends_with("s on:") && reason.contains("n0 has lost the log"), "{when} {reason}");
+    assert!(when.ends_with("s on:") && reason.contains("n0 is recovering"), "{when} {reason}");
 }
 
 #[test]

@@ -154,7 +154,7 @@ pub(super) fn history(moment: &Moment<'_>) -> Checked {
             summary.longest_gap
         );
         let mut commits = Commits::default();
-        commits.read(trace);
+        commits.read(world.account());
         for leadership in all() {
             let during = leadership.from..=leadership.to.unwrap_or(world.now());
             let firsts =
@@ -206,7 +206,7 @@ fn a_guarantee_that_is_not_promised_says_first_what_has_happened() {
     let scenario = consensus_simulation::scenario::library::find("fifo-two-orders").unwrap().try_scenario().unwrap();
     let mut session = consensus_engine::session::Session::try_new(scenario).unwrap();
     session.run();
-    let lines = Properties::of(&session, None).lines;
+    let lines = Properties::of(&session).lines;
     let of = |name| status(lines.iter().find(|line| line.name == name).unwrap(), session.scenario().protocol.problem);
     let expected = ["holds", "holds so far; not promised", "violated in this run; not promised"];
     assert_eq!(["FIFO order", "Causal order", "Total order"].map(of), expected);

@@ -1,37 +1,11 @@
 //! Checks the claims about the simulator's limits, and the explanations of runs that such a limit decides.
 
-use crate::claims::Checked;
 use crate::claims::known_cases::assert_says;
 use consensus_engine::session::Session;
 use consensus_narration::headline::Try;
-use consensus_protocols::protocol::NodeSet;
 use consensus_simulation::scenario::Scenario;
-use consensus_simulation::simulation::{EventKind, MessageRecord, MessageStatus, World};
-use consensus_views::claims::limit::LimitClaim;
+use consensus_simulation::simulation::{MessageRecord, MessageStatus, World};
 use serde_json::{Value, json};
-use test_support::ensure;
-use test_support::visitor::Moment;
-
-pub(super) fn check(claim: &LimitClaim, moment: &Moment<'_>) -> Checked {
-    let Moment { world, witness, .. } = *moment;
-    ensure!(world.has_active_adversary() || matches!(claim, LimitClaim::OwnBallots { .. } | LimitClaim::Stopped(_)));
-    match *claim {
-        LimitClaim::LoneProposer(node) => {
-            let requests = world.trace().events.iter().filter(|event| event.kind == EventKind::Ask);
-            ensure!(requests.map(|event| event.node).collect::<NodeSet>().is_subset(NodeSet::of(node)));
-            ensure!(witness.deliveries.is_empty());
-        }
-        LimitClaim::BoundedSearch => ensure!(world.network().adversarial() && !witness.deliveries.is_empty()),
-        LimitClaim::OwnBallots { proposer, ballot, nodes } => {
-            ensure!(nodes == witness.all.len() as u64 && ballot % nodes == u64::from(proposer.0))
-        }
-        LimitClaim::Stopped(nodes) => {
-            ensure!(!world.scenario().protocol.restarts && nodes.is_subset(witness.crashed.intersection(witness.up)))
-        }
-        LimitClaim::AdversaryGaveUp(at_us) => ensure!(at_us >= 10_000_000 && world.last_new_delivery_at() >= at_us),
-    }
-    Ok(())
-}
 
 /// Runs a scenario for `ms`. `fields` has all but its version and its end.
 fn run(ms: u64, mut fields: Value) -> Session {
@@ -50,20 +24,9 @@ fn stall(session: &Session) -> Value {
 fn a_lone_proposer_is_only_delayed_and_is_offered_a_rival() {
     let fields = json!({"protocol": "paxos", "nodes": 3, "network": {"model": "asynchronous"},
         "script": [{"do": "start-adversary"}, {"do": "propose", "node": 0, "value": "tea"}]});
-    let view = assert_says(&mut run(4000, fields.clone()), &["No rival interrupts n0"], &["gave up"]);
-    assert!(view.headline.suggestion.as_ref().unwrap().label.contains("n2"));
-    assert_says(&mut run(70_000, fields), &["tea", "adversary gave up waiting at"], &["No rival"]);
-}
-
-#[test]
-fn the_limit_of_growing_timeouts_is_named() {
-    let session = run(
-        70_000,
-        json!({"protocol": "raft", "nodes": 5, "network": {"model": "partially-synchronous"}, "clients": {"count": 1, "operations": 1000},
-            "settings": {"election_timeout_ms": [10, 20], "heartbeat_ms": 3, "growing_timeouts": true, "pre_vote": false},
-            "script": [{"do": "destabilize", "min_ms": 1500, "max_ms": 2000}]}),
-    );
-    assert!(stall(&session).to_string().contains("limit of 64 times"), "{}", stall(&session));
+    let view = assert_says(&mut run(4000, fields.clone()), &["No node has decided."], &["gave up"]);
+    assert!(view.headline.suggestions.first().as_ref().unwrap().label.contains("n2"));
+    assert_says(&mut run(70_000, fields), &["decided tea", "adversary gave up at"], &[]);
 }
 
 #[test]
@@ -74,7 +37,11 @@ fn timeouts_that_do_not_vary_are_blamed_before_a_harmless_fault() {
             "settings": {"preset": "figure-2", "election_timeout_ms": [450, 450]},
             "script": [{"do": "slow", "node": 1, "to": 3, "by_ms": 10}]}),
     );
-    assert!(stall(&session).to_string().contains("The timeouts do not vary."), "{}", stall(&session));
+    assert!(
+        stall(&session).to_string().contains("In a copy with random timeouts, progress resumed."),
+        "{}",
+        stall(&session)
+    );
 }
 
 #[test]
@@ -86,7 +53,7 @@ fn only_harmful_delays_are_blamed_beside_timeouts_that_do_not_vary() {
             "clients": {"count": 1, "operations": 1000},
             "script": [{"do": "destabilize", "min_ms": 800, "max_ms": 801}, {"do": "slow", "node": 0, "to": 1, "by_ms": 1}]}),
     );
-    assert_says(&mut session, &["take 800 to 801 ms", "the timeouts do not vary"], &["slowed", "slowdown"]);
+    assert_says(&mut session, &["In a copy with timely messages and random timeouts"], &["at full speed"]);
 }
 
 #[test]
@@ -168,7 +135,7 @@ fn an_adversarys_fixed_delay_does_not_replace_longer_random_ones() {
 }
 
 #[test]
-fn the_fault_that_began_a_stall_is_named_beside_the_one_whose_repair_ends_it() {
+fn all_faults_are_named_beside_the_one_whose_repair_ends_a_stall() {
     let slow = |from, to| json!({"at_ms": 3089, "do": "slow", "node": from, "to": to, "by_ms": 200});
     let mut session = run(
         3900,
@@ -177,7 +144,7 @@ fn the_fault_that_began_a_stall_is_named_beside_the_one_whose_repair_ends_it() {
             "clients": {"count": 3, "operations": 1000, "think_ms": 100, "timeout_ms": 300, "asks_all": true},
             "script": [{"at_ms": 2190, "do": "crash", "node": 4}, slow(1, 0), slow(0, 1), slow(2, 4)]}),
     );
-    assert_says(&mut session, &["n4 is down", "from n0 to n1"], &["from n2 to n4"]);
+    assert_says(&mut session, &["n4 is down. The links n0 ↔ n1 and n2 → n4 are slow.", "with n4 running"], &[]);
 }
 
 #[test]
@@ -187,7 +154,7 @@ fn a_duel_is_named_although_no_proposer_gets_its_promises() {
         "script": [{"do": "crash", "node": 2}, {"do": "propose", "node": 0, "value": "tea"}, {"do": "propose", "node": 1, "value": "coffee"}]});
     let mut session = Session::try_new(Scenario::try_from_json(text.to_string()).unwrap()).unwrap();
     session.run();
-    assert!(stall(&session).to_string().contains("n0 and n1 preempt each other"), "{}", stall(&session));
+    assert!(stall(&session).to_string().contains("n0 and n1 have taken turns"), "{}", stall(&session));
 }
 
 #[test]
@@ -206,12 +173,12 @@ fn wiped_nodes_that_vote_again_are_no_stall() {
 }
 
 #[test]
-fn messages_that_only_a_crashed_node_has_delivered_are_counted() {
+fn messages_that_only_a_crashed_node_has_delivered_are_missed() {
     let fields = json!({"protocol": "best-effort", "nodes": 3, "network": {"model": "asynchronous"},
         "script": [{"do": "propose", "node": 0, "value": "a"}, {"at_ms": 1000, "do": "partition", "groups": [[1]]},
                    {"do": "propose", "node": 1, "value": "b"}, {"do": "propose", "node": 1, "value": "c"},
                    {"at_ms": 2000, "do": "crash", "node": 1}, {"at_ms": 2100, "do": "heal"}]});
-    assert_says(&mut run(2100, fields), &["Only the crashed n1 delivered two of the messages."], &["behind", "orders"]);
+    assert_says(&mut run(2100, fields), &["n0 and n2 have delivered less than n1. n1 is down."], &[]);
 }
 
 #[test]
@@ -222,69 +189,33 @@ fn a_report_counts_one_value_in_the_singular() {
 }
 
 #[test]
-fn a_decision_that_the_flp_scheduler_lets_through_is_blamed_on_its_search() {
-    let propose = |node, value| json!({"do": "propose", "node": node, "value": value});
-    let fields = json!({"protocol": "paxos", "nodes": 4,
-        "network": {"model": "asynchronous", "min_ms": 1, "scheduler": "adversary"},
-        "script": [propose(1, "x"), propose(2, "y"), propose(3, "z"), {"at_ms": 50, "do": "crash", "node": 1}]});
-    assert_says(&mut run(40, fields.clone()), &[], &["a few steps ahead"]);
-    assert_says(&mut run(80, fields), &["a few steps ahead"], &[]);
-}
-
-#[test]
 fn a_lone_proposer_is_offered_a_rival_under_the_flp_scheduler_too() {
     let fields = json!({"protocol": "paxos", "nodes": 3, "script": [{"do": "propose", "node": 0, "value": "tea"}],
         "network": {"model": "asynchronous", "min_ms": 1, "scheduler": "adversary"}});
     let mut session = run(1, fields.clone());
-    let view = assert_says(&mut session, &["No rival interrupts n0"], &["another proposer"]);
-    let Try::Act(actions) = &view.headline.suggestion.as_ref().unwrap().what else { panic!("no rival is offered") };
+    let view = assert_says(&mut session, &["No node has decided."], &["taken turns"]);
+    let Try::Act(actions) = &view.headline.suggestions.first().as_ref().unwrap().what else {
+        panic!("no rival is offered")
+    };
     for action in actions {
         session.act(action.clone());
     }
     session.advance(100_000);
-    assert_says(&mut session, &["Still nothing is decided", "another proposer"], &["No rival"]);
-    assert_says(&mut run(100, fields), &["decided tea", "needs rival proposers"], &[]);
+    assert_says(&mut session, &["No node has decided.", "taken turns"], &[]);
+    assert_says(&mut run(100, fields), &["decided tea"], &[]);
 }
 
 #[test]
-fn a_fault_during_a_stall_does_not_hide_its_earlier_leaders() {
-    let mut session = run(
-        17_624,
-        json!({"protocol": "zab", "nodes": 5, "seed": 113,
-            "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
-            "clients": {"count": 3, "operations": 1000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
-            "script": [{"at_ms": 3253.771, "do": "pause", "node": 0}, {"at_ms": 4371.871, "do": "start-adversary"},
-                       {"at_ms": 8455.713, "do": "crash", "node": 1}]}),
-    );
-    let world = session.world();
-    assert!(world.leaderships().last().unwrap().from > world.last_new_delivery_at());
-    assert_says(&mut session, &["An adversary stalls the log", "lost office"], &["No leader has taken office"]);
-}
-
-#[test]
-fn one_lucky_commit_in_the_future_is_not_presented_as_a_recovery() {
-    let mut session = run(
-        21_000,
-        json!({"protocol": "raft", "nodes": 3, "seed": 113, "network": {"model": "asynchronous", "min_ms": 12, "loss": 0.4},
-            "settings": {"election_timeout_ms": [20, 40], "heartbeat_ms": 6, "pre_vote": false, "check_quorum": false},
-            "clients": {"count": 3, "operations": 1000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
-            "script": [{"do": "destabilize", "min_ms": 750, "max_ms": 1200, "share": 0.01},
-                       {"at_ms": 4474.926, "do": "slow", "node": 0, "by_ms": 1000}]}),
-    );
-    assert_says(&mut session, &["The log has almost stalled", "hardly any command"], &["for now"]);
-}
-
-#[test]
-fn a_forecast_says_that_the_adversary_will_give_up() {
+fn a_forecast_says_when_the_decision_comes() {
     let propose = |node, value| json!({"do": "propose", "node": node, "value": value});
     let fields = json!({"protocol": "paxos", "nodes": 3, "network": {"model": "asynchronous"},
         "script": [{"do": "start-adversary"}, propose(0, "x"), propose(1, "y"), {"at_ms": 1000, "do": "crash", "node": 1}]});
-    assert_says(&mut run(4000, fields), &["the simulator’s adversary gives up waiting, and the decision comes"], &[]);
+    assert_says(&mut run(4000, fields), &["In a copy with the same conditions, progress resumed at 152.1 s."], &[]);
 }
 
 #[test]
 fn a_restarted_node_of_floodset_is_said_to_take_no_part() {
     let fields = json!({"protocol": "floodset-log", "nodes": 3, "network": {"model": "synchronous"},
         "script": [{"at_ms": 1000, "do": "crash", "node": 1}, {"at_ms": 2000, "do": "restart", "node": 1}]});
-    assert_says(&mut run(3000, fields), &["n1 has restarted, but takes no part"], &[]);
+    assert_says(&mut run(3000, fields), &["n1 cannot take part again"], &[]);
 }

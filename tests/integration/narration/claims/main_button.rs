@@ -22,7 +22,7 @@ fn first_screen(protocol: &'static AnyProtocol) -> Session {
 
 /// Presses the main button, and returns the run that follows.
 fn press(mut session: Session) -> Result<Session, String> {
-    let suggestion = view(&mut session).headline.suggestion.clone().ok_or("no button")?;
+    let suggestion = view(&mut session).headline.suggestions.first().cloned().ok_or("no button")?;
     ensure!(!suggestion.disturbs_network(), "“{}” is about the network", suggestion.label);
     let scenario = Scenario::clone(session.scenario());
     match suggestion.what {

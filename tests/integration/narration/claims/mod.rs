@@ -4,11 +4,8 @@
 //!
 //! `FIRST_VISITOR` sets the first seed.
 
-mod broadcast;
-mod byzantine;
-mod change;
+pub(crate) mod agreement;
 mod compare;
-mod decision;
 mod details;
 mod diagrams;
 mod future;
@@ -17,22 +14,20 @@ mod known_cases;
 mod known_pictures;
 mod letters;
 mod limits;
-mod log;
 mod main_button;
 mod network;
-mod nodes;
 mod order;
 mod pictures;
 mod remedies;
-mod root_causes;
+mod sentences;
 mod stage;
 mod stalls;
 mod steady;
 mod storyboard;
 mod wording;
 
+use consensus_simulation::account::Sentence;
 use consensus_simulation::scenario::{Model, Scenario};
-use consensus_views::claims::{ByzantineClaim, Claim, OrderClaim};
 use std::collections::{BTreeMap, BTreeSet};
 use test_support::cases::{Case, cases};
 use test_support::effort::{TestEffort, env_number};
@@ -51,15 +46,8 @@ const CHECKS: &[(&str, Check)] = &[
     ("suggestions", remedies::check),
     ("what would end a stall", remedies::ending),
     ("pictures", pictures::check),
-    ("an order without a leader", |moment| {
-        OrderClaim::about(moment.world).iter().try_for_each(|claim| order::check(claim, moment))
-    }),
-    ("liars", |moment| {
-        ByzantineClaim::about(moment.world).iter().try_for_each(|claim| byzantine::check(claim, moment))
-    }),
+    ("all faults", sentences::all_faults),
     ("open work", order::work),
-    ("one moment", wording::one_moment),
-    ("a missing quorum", wording::missing_quorum),
     ("the words of guarantees", wording::guarantees),
     ("the caption of a broadcast", wording::orders),
     ("a message", details::message),
@@ -68,28 +56,12 @@ const CHECKS: &[(&str, Check)] = &[
     ("the space-time history", details::history),
 ];
 
-fn check(claim: &Claim, moment: &Moment<'_>) -> Checked {
-    match claim {
-        Claim::Nodes(claim) => nodes::check(claim, moment),
-        Claim::Network(claim) => network::check(claim, moment),
-        Claim::Log(claim) => log::check(claim, moment),
-        Claim::Decision(claim) => decision::check(claim, moment),
-        Claim::Duel(claim) => decision::duel(claim, moment),
-        Claim::Paxos(claim) => decision::paxos(claim, moment),
-        Claim::Rounds(claim) => decision::rounds(claim, moment),
-        Claim::Broadcast(claim) => broadcast::check(claim, moment),
-        Claim::Order(claim) => order::check(claim, moment),
-        Claim::Byzantine(claim) => byzantine::check(claim, moment),
-        Claim::Stall(claim) => root_causes::check(claim, moment),
-        Claim::Change(claim) => change::check(claim, moment),
-        Claim::Limit(claim) => limits::check(claim, moment),
-        Claim::Verdict(claim) => stage::verdict(claim, moment),
-    }
-}
-
-/// Returns the name of a claim without its fields, such as "Log::Leads".
-fn kind_of(claim: &Claim) -> String {
-    let name = format!("{claim:?}");
+/// Returns the name of a claim without its fields, such as "Observation::Leads".
+fn kind_of(sentence: &Sentence) -> String {
+    let name = match sentence {
+        Sentence::Experiment(experiment) => format!("Experiment({:?})", experiment.outcome),
+        _ => format!("{sentence:?}"),
+    };
     name.split(|character: char| !character.is_alphabetic()).take(2).collect::<Vec<_>>().join("::")
 }
 
@@ -104,10 +76,9 @@ struct Findings {
 
 impl Findings {
     fn examine(&mut self, moment: &Moment<'_>) {
-        let protocol = moment.world.scenario().protocol;
-        for claim in moment.summary().claims() {
-            let outcome = check(claim, moment).map_err(|why| format!("“{}”: {why}", claim.sentence(protocol)));
-            self.note(kind_of(claim), outcome, moment);
+        for (sentence, text) in &moment.view.headline.status {
+            let outcome = sentences::check(sentence, moment).map_err(|why| format!("“{text}”: {why}"));
+            self.note(kind_of(sentence), outcome, moment);
         }
         for (name, check) in CHECKS {
             self.note((*name).to_owned(), check(moment), moment);
@@ -120,10 +91,10 @@ impl Findings {
         visitor::visit_and_wait(case, 4_000_000, |moment| {
             // The checks continue the run, which is slow. Examine only the first moment with each cause or kind of
             // claim.
-            let summary = moment.summary();
+            let headline = &moment.view.headline;
             let seen_before = causes.len() + kinds.len();
-            kinds.extend(summary.claims().map(kind_of));
-            causes.extend(summary.stall.as_ref().map(|stall| stall.diagnosis.cause));
+            kinds.extend(headline.sentences().map(kind_of));
+            causes.extend(headline.stall.as_ref().map(|stall| stall.diagnosis.cause.name()));
             if causes.len() + kinds.len() > seen_before {
                 self.examine(moment);
             }
@@ -166,7 +137,7 @@ fn what_random_visitors_are_told_is_true() {
     }
     println!("{moments} moments: {:#?}", findings.checked);
     findings.assert_none();
-    assert!(wanted < QUICK_MOMENTS || findings.checked.len() >= 70, "only {} kinds were met", findings.checked.len());
+    assert!(wanted < QUICK_MOMENTS || findings.checked.len() >= 35, "only {} kinds were met", findings.checked.len());
 }
 
 #[test]
@@ -176,8 +147,8 @@ fn what_visitors_who_act_in_the_picture_are_told_is_true() {
         visitor::visit_by_hand(case, |moment| findings.examine(moment));
     }
     findings.assert_none();
-    let changes = Vec::from_iter(findings.checked.keys().filter(|kind| kind.starts_with("Change::")));
-    assert!(changes.len() >= 8, "{changes:?}");
+    let kinds = ["Observation::Waiting", "Observation::Timers", "Fault::Slow", "Fault::SlowLinks", "Fault::CutLinks"];
+    assert!(kinds.iter().all(|kind| findings.checked.contains_key(*kind)), "{:?}", findings.checked);
 }
 
 #[test]
@@ -208,7 +179,7 @@ fn what_is_said_about_long_stalls_is_true() {
     for scenario in [steady::rejected_pre_vote(), Scenario::try_from_json(two_primaries_down).unwrap()] {
         visitor::watch(scenario, |moment| {
             findings.examine(moment);
-            causes.extend(moment.view.headline.stalled);
+            causes.extend(moment.view.headline.stall.as_ref().map(|stall| stall.diagnosis.cause.name()));
         });
     }
     findings.assert_none();
@@ -250,7 +221,7 @@ fn what_is_said_while_an_adversary_deposes_leaders_is_true() {
         visitor::watch_adversary(protocol, |moment| findings.examine(moment));
     }
     findings.assert_none();
-    assert!(findings.checked.contains_key("Stall::Stalled"));
+    assert!(findings.checked.contains_key("Experiment::Resumed"));
 }
 
 #[test]
@@ -261,5 +232,5 @@ fn what_the_shipped_scenarios_say_at_their_end_is_true() {
         visitor::watch(shipped.try_scenario().unwrap(), |moment| findings.examine(moment));
     }
     findings.assert_none();
-    assert!(findings.checked.contains_key("Verdict::Disagree"));
+    assert!(findings.checked.contains_key("Observation::Violated"), "{:?}", findings.checked);
 }

@@ -5,31 +5,20 @@ use crate::claims::future::Future;
 use consensus_engine::session::Session;
 use consensus_narration::headline::Try;
 use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_simulation::account::Sentence;
 use consensus_simulation::diagnosis::stall::Stall;
 use consensus_simulation::scenario::{Action, Scenario, Verb};
-use consensus_views::claims::{BroadcastClaim, Claim, DecisionClaim, LogClaim, NodeClaim};
 use serde_json::json;
 use test_support::visitor::Moment;
 use test_support::{ensure, witness};
 
-/// Returns whether a claim says that the run is stalled.
-fn is_stall(claim: &Claim) -> bool {
-    use BroadcastClaim::*;
-    matches!(
-        claim,
-        Claim::Nodes(NodeClaim::NoQuorum)
-            | Claim::Log(LogClaim::CannotCommit(_))
-            | Claim::Decision(DecisionClaim::ProposersDown(_))
-            | Claim::Broadcast(SequencerStopped { .. } | WithoutSequencer(_) | SendersDown(_) | ClientsWait)
-    )
-}
-
 pub(super) fn check(moment: &Moment<'_>) -> Checked {
-    let summary = &moment.view.headline.summary;
-    // The remedy for a root cause has its own check, `ending`.
+    let headline = &moment.view.headline;
+    // A tested repair has its own check, `ending`.
+    let is_proven = headline.stall.as_ref().is_some_and(|stall| stall.diagnosis.stuck && stall.repairs.is_empty());
     let mut needs_remedy =
-        summary.title.iter().any(is_stall) && moment.summary().stall.is_none() && !moment.world.network().manual();
-    for suggestion in summary.suggestions.iter().take(2) {
+        is_proven && !moment.world.network().manual() && moment.world.scenario().protocol.problem == Problem::Broadcast;
+    for suggestion in headline.suggestions.iter().take(2) {
         let Try::Act(actions) = &suggestion.what else { continue };
         let mut future = Future::of(moment);
         ensure!(actions.iter().all(|action| future.act(action.clone())), "“{}” has no effect", suggestion.label);
@@ -56,7 +45,7 @@ pub(super) fn check(moment: &Moment<'_>) -> Checked {
 
 /// Checks that each repair of a stall works.
 pub(super) fn ending(moment: &Moment<'_>) -> Checked {
-    let Some(stall) = &moment.summary().stall else { return Ok(()) };
+    let Some(stall) = &moment.view.headline.stall else { return Ok(()) };
     // No repair allows for a node that is about to turn Byzantine.
     if moment.world.byzantine_config().nodes != moment.world.byzantine_nodes() {
         return Ok(());
@@ -64,7 +53,7 @@ pub(super) fn ending(moment: &Moment<'_>) -> Checked {
     for repair in stall.repairs.iter().filter(|repair| !repair.actions.is_empty()) {
         let mut future = Future::of(moment);
         ensure!(repair.actions.iter().all(|action| future.act(action.clone())), "{repair:?} has no effect");
-        ensure!(progresses_unaided(moment, &mut future), "“{}” is false", stall.explanation.ending);
+        ensure!(progresses_unaided(moment, &mut future), "{:?} is false", repair.experiment);
     }
     Ok(())
 }
@@ -85,8 +74,7 @@ fn makes_progress(moment: &Moment<'_>, future: &mut Future) -> bool {
     if world.scenario().protocol.problem != Problem::Replication {
         // The remedy removes the obstacle. A node may still have to be given something to do.
         let node = world.largest_group(future.witness.taking_part(world)).iter().next();
-        let has_work = matches!(moment.view.headline.summary.title[0], Claim::Decision(_));
-        if !has_work && let Some(node) = world.needed_node().or(node) {
+        if let Some(node) = world.needed_node().or(node) {
             future.perform(Verb::Propose { node, value: "1".to_owned() });
         }
     }
@@ -119,9 +107,9 @@ fn a_stable_network_promises_nothing_while_another_obstacle_remains() {
     let late = json!({"do": "destabilize", "min_ms": 1000, "max_ms": 1600});
     let crash = |node: u8| json!({"do": "crash", "node": node});
     let cases = [
-        ("raft", json!([late]), "Stabilising the network would"),
-        ("raft", json!([late, crash(0), crash(1)]), "Stabilising the network and restarting n0 would"),
-        ("raft", json!([late, {"do": "drop", "match": {}, "count": 1_000_000}]), "and letting those messages through"),
+        ("raft", json!([late]), "with timely messages, progress resumed"),
+        ("raft", json!([late, crash(0), crash(1)]), "with timely messages and n0 running,"),
+        ("raft", json!([late, {"do": "drop", "match": {}, "count": 1_000_000}]), "and those messages let through"),
     ];
     for (protocol, script, expected) in cases {
         let scenario = json!({
@@ -130,7 +118,8 @@ fn a_stable_network_promises_nothing_while_another_obstacle_remains() {
         });
         let mut session = Session::try_new(Scenario::try_from_json(scenario.to_string()).unwrap()).unwrap();
         session.play(3000, 1000);
-        let ending = Stall::of(session.world(), session.diagnosis().as_ref()).unwrap().explanation.ending;
+        let repair = Stall::of(session.world()).unwrap().repairs.remove(0);
+        let ending = Sentence::Experiment(repair.experiment).text(session.scenario().protocol);
         assert!(ending.contains(expected), "{script}: {ending}");
     }
 }

@@ -1,17 +1,14 @@
 //! Checks the stage (the picture of the nodes and their logs), the list of guarantees and the headline's verdict
 //! against the run.
 
-use crate::claims::future::Future;
-use crate::claims::{Checked, broadcast, network};
+use crate::claims::Checked;
 use consensus_protocols::protocol::{Command, LivenessCondition, NodeId, Problem};
-use consensus_simulation::properties::{Assumption, Status};
-use consensus_simulation::simulation::EndReason;
-use consensus_views::claims::Verdict;
 use consensus_views::protocols::logs::EntryStyle;
 use consensus_views::protocols::twins::TwinStates;
 use consensus_views::state::sides::{Ability, SideNote};
 use test_support::ensure;
 use test_support::visitor::Moment;
+use test_support::witness::Witness;
 use test_support::witness::{self, is_named};
 
 /// Checks the note beside each side of a partition.
@@ -113,7 +110,7 @@ pub(super) fn guarantees(moment: &Moment<'_>) -> Checked {
                 correct().all(|other| witness.order(other).iter().all(|command| deliveries.contains(command)))
             }),
             ("Termination", _) => correct().all(|node| !witness.order(node).is_empty()),
-            ("Total order", _) => broadcast::one_order(witness),
+            ("Total order", _) => one_order(witness),
             _ => true,
         };
         ensure!(holds, "{} does not hold", line.name);
@@ -127,45 +124,11 @@ pub(super) fn guarantees(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-pub(super) fn verdict(claim: &Verdict, moment: &Moment<'_>) -> Checked {
-    let Moment { world, witness, .. } = *moment;
-    match claim {
-        Verdict::Violated(name) => {
-            ensure!(
-                world
-                    .properties(None)
-                    .iter()
-                    .any(|property| property.name == *name && matches!(property.status, Status::Violated { .. }))
-            );
-        }
-        Verdict::Disagree { position, sides } => {
-            let delivered = |(node, name): &(NodeId, String)| {
-                let mut deliveries = witness
-                    .deliveries
-                    .iter()
-                    .filter(|delivery| delivery.node == *node && delivery.position == *position);
-                deliveries.any(|delivery| is_named(world, delivery.command, name))
-            };
-            ensure!(sides.iter().all(delivered) && sides[0].1 != sides[1].1);
-        }
-        Verdict::Answered(name) => {
-            ensure!(
-                world
-                    .clients()
-                    .history()
-                    .iter()
-                    .any(|operation| operation.answered.is_some() && is_named(world, operation.command, name))
-            );
-        }
-        Verdict::OutsideModel(Assumption::DelayWithinDelta) if network::exceeds_delta(world) => {}
-        Verdict::OutsideModel(assumption) => ensure!(world.ledger().is_broken(*assumption)),
-        Verdict::Failed => ensure!(world.failure().is_some()),
-        Verdict::Unmet => ensure!(matches!(world.ended(), Some(EndReason::Unmet(_)))),
-        Verdict::Stuck(cause) => {
-            let future = Future::of(moment).later();
-            ensure!(future.session.diagnosis().is_some_and(|diagnosis| diagnosis.kind == *cause), "it ends by itself");
-        }
-        Verdict::Because(sentence) => ensure!(!sentence.is_empty()),
-    }
-    Ok(())
+/// Returns whether all nodes have delivered their common messages in one order.
+fn one_order(witness: &Witness) -> bool {
+    let orders: Vec<Vec<Command>> = witness.all.iter().map(|node| witness.order(node)).collect();
+    let common = |own: &[Command], other: &[Command]| {
+        own.iter().copied().filter(|command| other.contains(command)).collect::<Vec<_>>()
+    };
+    orders.iter().all(|one| orders.iter().all(|other| common(one, other) == common(other, one)))
 }

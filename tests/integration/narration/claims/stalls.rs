@@ -22,11 +22,11 @@ fn case(name: &str) -> Session {
 #[test]
 fn the_headline_names_disks_timeouts_and_a_primary_that_only_sends() {
     let forbidden = ["guarantee is broken"];
-    let view = assert_says(&mut case("slow-disk"), &["The disks take up to 150 ms", "can take 400 ms"], &forbidden);
+    let view = assert_says(&mut case("slow-disk"), &["takes up to 150 ms", "with faster disks"], &forbidden);
     assert_eq!(view.properties.broken[0].breach, "the disks are too slow for the timeouts");
-    assert_says(&mut case("far-multi-paxos"), &["Timeouts are too short"], &forbidden);
-    assert_says(&mut case("deaf-primary"), &["known gap of VR"], &forbidden);
-    assert_says(&mut case("wiped-of-two"), &["n1 has lost its disk"], &forbidden);
+    assert_says(&mut case("far-multi-paxos"), &["with longer timeouts"], &forbidden);
+    assert_says(&mut case("deaf-primary"), &["The links n1 → n0 and n2 → n0 are cut"], &forbidden);
+    assert_says(&mut case("wiped-of-two"), &["n1 has lost a disk"], &forbidden);
 }
 
 #[test]
@@ -41,10 +41,10 @@ fn a_synchronous_network_does_not_excuse_a_short_timeout() {
 }
 
 #[test]
-fn clients_of_an_old_leader_are_the_cause_of_a_split_brain_stall() {
+fn a_split_brain_has_two_leaders_and_one_repair() {
     let mut session = Session::try_new(library::find("raft-split-brain").unwrap().try_scenario().unwrap()).unwrap();
     session.advance(5_000_000);
-    assert_says(&mut session, &["n4 still leads without a quorum, and no command reaches a leader that has one."], &[]);
+    assert_says(&mut session, &["n1 leads term 2. n4 leads term 1.", "with the network healed"], &[]);
 }
 
 #[test]
@@ -73,39 +73,14 @@ fn the_guarantees_say_that_a_search_has_given_up() {
 }
 
 #[test]
-fn late_messages_are_not_said_to_stall_a_protocol_whose_rounds_end_by_the_clock() {
-    let disruptions = [
-        ("partially-synchronous", json!({ "do": "destabilize", "min_ms": 400, "max_ms": 800 })),
-        ("asynchronous", json!({ "do": "start-adversary" })),
-    ];
-    let propose = |node: u8| json!({ "do": "propose", "node": node, "value": "1" });
-    let mut wrong = Vec::new();
-    for protocol in ["floodset", "floodset-log"] {
-        for (model, disruption) in &disruptions {
-            let script: Vec<Value> = [disruption.clone()].into_iter().chain((0..5).map(propose)).collect();
-            let mut texts = (20..400).step_by(20).map(|at_ms| {
-                let file = json!({
-                    "version": 1, "protocol": protocol, "nodes": 5, "network": { "model": model }, "script": script,
-                    "stop": { "at_ms": at_ms }
-                });
-                let headline = view(&mut run(&file.to_string())).headline;
-                format!("{protocol}, {at_ms} ms: {} {} {}", headline.title, headline.lead.0, headline.lead.1)
-            });
-            wrong.extend(texts.find(|text| text.contains("stalls") || text.contains("holds up")));
-        }
-    }
-    assert!(wrong.is_empty(), "{wrong:#?}");
-}
-
-#[test]
 fn a_fork_of_the_floodset_log_is_put_down_to_timing_only_if_no_node_has_crashed() {
     let partition = library::find("floodset-log-outside").unwrap().json;
-    assert_says(&mut run(partition), &["FloodSet assumes timely messages"], &[]);
+    assert_says(&mut run(partition), &["a link was cut"], &[]);
     let challenge: Value =
         serde_json::from_str(include_str!("../../../../www/challenges/one-crash-too-many.json")).unwrap();
     let mut crashes = challenge["scenario"].clone();
     crashes["script"].as_array_mut().unwrap().extend(challenge["solution"].as_array().unwrap().clone());
-    assert_says(&mut run(&crashes.to_string()), &["guarantee is broken"], &["timely"]);
+    assert_says(&mut run(&crashes.to_string()), &["guarantee is broken"], &["a link was cut"]);
 }
 
 #[test]
@@ -118,16 +93,4 @@ fn the_timeline_does_not_call_a_pause_unstable() {
     let labels: Vec<&str> =
         view.story.disruptions.iter().map(|period| timeline::words::disruption(period.kind)).collect();
     assert_eq!(labels, ["Δ suspended"]);
-}
-
-#[test]
-fn floodset_promises_no_agreement_while_a_slowdown_can_make_a_message_late() {
-    let propose = |node: u8| json!({ "do": "propose", "node": node, "value": format!("v{node}") });
-    let mut script: Vec<Value> = (0..3).map(propose).collect();
-    script.push(json!({ "at_ms": 170, "do": "slow", "node": 0, "by_ms": 1 }));
-    let file = json!({
-        "version": 1, "protocol": "floodset", "nodes": 3, "network": { "model": "synchronous", "delta_ms": 50 },
-        "script": script, "stop": { "at_ms": 180 }
-    });
-    assert_says(&mut run(&file.to_string()), &["Round 1"], &["know the same values", "outside"]);
 }

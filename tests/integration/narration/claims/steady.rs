@@ -1,5 +1,5 @@
-//! Tests that the headline gives one explanation for a stall, and keeps it for as long as the cause lasts. Only what it
-//! has observed may change, and only a few times.
+//! Tests that the headline gives one explanation for a stall, and keeps it for as long as the cause lasts. Only its
+//! observations and measured figures may change.
 
 use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::session::Session;
@@ -8,11 +8,11 @@ use consensus_presentation::player::Player;
 use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_protocols::protocols::registry;
-use consensus_simulation::diagnosis::stall::RootCause;
+use consensus_simulation::account::{Observation, Sentence};
+use consensus_simulation::diagnosis::Cause;
+use consensus_simulation::diagnosis::stall::Progress;
 use consensus_simulation::scenario::{Action, Model, Scenario, Verb};
-use consensus_views::claims::{BroadcastClaim, Claim, LogClaim, OrderClaim};
 use consensus_views::setup;
-use consensus_views::setup::restart::with_longer_timeouts;
 use std::collections::BTreeSet;
 use test_support::cases::cases;
 use test_support::effort::TestEffort;
@@ -23,21 +23,10 @@ const WATCH_US: u64 = 8_000_000;
 /// The time without progress after which the headline must have settled on a cause, µs.
 const SETTLED_US: u64 = 4_000_000;
 
-/// How often the observations may change during one stall: elections fail, leaders lose office, and timeouts grow.
-const MAX_UPDATES: usize = 5;
-
+/// Returns the faults and the rules of a status.
 fn text(headline: &Headline) -> String {
-    format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1)
-}
-
-fn reports_progress(claim: &Claim) -> bool {
-    use LogClaim::{Committed, Leads, LeadsNow, LeadsWithout, Opening, StillLeads};
-    matches!(
-        claim,
-        Claim::Log(Opening(_) | Committed(_) | Leads(_) | LeadsNow(_) | StillLeads(_) | LeadsWithout { .. })
-            | Claim::Broadcast(BroadcastClaim::Opening(_) | BroadcastClaim::Delivered { .. })
-            | Claim::Order(OrderClaim::Skipped(_))
-    )
+    let lasting = headline.status.iter().filter(|(said, _)| matches!(said, Sentence::Fault(_) | Sentence::Rule(_)));
+    Vec::from_iter(lasting.map(|(_, text)| text.as_str())).join(" ")
 }
 
 /// The headline at one moment of a run in which the visitor does nothing.
@@ -48,11 +37,9 @@ struct Sample {
     fault_at: u64,
     /// The time of the last new delivery, µs.
     progress_at: u64,
-    root_cause: Option<RootCause>,
-    /// Whether the title reports progress.
-    has_progress_title: bool,
-    /// The title and the cause.
-    gist: String,
+    root_cause: Option<Cause>,
+    /// Whether the status says that nothing happens, or why.
+    reports_standstill: bool,
     text: String,
     description: String,
 }
@@ -71,17 +58,22 @@ impl Sample {
             || world.scenario().protocol.problem == Problem::Consensus
                 && (!witness.deliveries.is_empty() || world.scenario().protocol.model().randomised);
         let asked_at = pending.filter(|_| !is_over).map_or(world.now(), |operation| operation.invoked.0);
-        let summary = moment.summary();
+        let headline = &view.headline;
         let byzantine_since = if world.byzantine_nodes().is_empty() { 0 } else { world.byzantine_config().from_us };
         let fault_at = world.stable_since().max(byzantine_since);
         Sample {
             progress_at,
-            has_progress_title: summary.title.iter().any(reports_progress),
-            root_cause: summary.stall.as_ref().map(|stall| stall.cause.clone()),
+            reports_standstill: headline.stall.is_some()
+                || world.scenario().protocol.problem == Problem::Broadcast
+                || headline.sentences().any(|said| matches!(said, Sentence::Observation(Observation::NoCommit(_)))),
+            root_cause: headline
+                .stall
+                .as_ref()
+                .filter(|stall| stall.progress != Progress::Unknown)
+                .map(|stall| stall.diagnosis.cause),
             waited: world.now().saturating_sub(progress_at.max(asked_at).max(fault_at)),
             fault_at,
-            gist: format!("{} {}", view.headline.title, view.headline.lead.0),
-            text: text(&view.headline),
+            text: headline.text(),
             description: moment.describe(),
         }
     }
@@ -95,13 +87,6 @@ fn has_returned(earlier: &[Sample], sample: &Sample) -> bool {
     sample.root_cause.is_some() && before_cause.any(has_cause)
 }
 
-/// Returns whether one stall has too many successive texts. Each new value of a growing timeout may add one.
-fn changes_too_often(texts: &[String]) -> bool {
-    let grown: BTreeSet<&str> =
-        texts.iter().filter_map(|text| text.split_once("has grown to")?.1.split(". ").next()).collect();
-    texts.len() > 1 + MAX_UPDATES + grown.len()
-}
-
 /// Describes the first sample in which the explanation changes without reason, or reports progress during a long stall.
 fn unsteadiness(samples: &[Sample]) -> Option<String> {
     samples.windows(2).enumerate().find_map(|(index, pair)| {
@@ -109,22 +94,13 @@ fn unsteadiness(samples: &[Sample]) -> Option<String> {
         if before.fault_at != after.fault_at {
             return None;
         }
-        let same_stall = samples[..=index + 1].iter().filter(|other| {
-            other.root_cause.is_some() && (other.fault_at, other.progress_at) == (after.fault_at, after.progress_at)
-        });
-        let mut texts: Vec<String> = same_stall.map(|other| other.text.clone()).collect();
-        texts.dedup();
         let is_settled = before.waited >= SETTLED_US && after.waited >= SETTLED_US;
-        let fault = if is_settled && after.has_progress_title {
-            "the title of a long stall reports progress"
-        } else if before.root_cause.is_some() && before.root_cause == after.root_cause && before.gist != after.gist {
-            "the text changes although the cause stays"
-        } else if changes_too_often(&texts) {
-            "the observations keep changing"
+        let fault = if is_settled && !after.reports_standstill {
+            "a long stall is not mentioned"
         } else if has_returned(&samples[..=index], after) {
             "a cause returns without any progress or fault in between"
-        } else if is_settled && before.gist != after.gist {
-            "the text of a long stall changes"
+        } else if is_settled && before.root_cause != after.root_cause {
+            "the cause of a long stall changes"
         } else {
             return None;
         };
@@ -173,7 +149,7 @@ fn texts_during(session: &mut Session, us: u64) -> Vec<String> {
 fn assert_steady(session: &mut Session, us: u64, title: &str) {
     session.advance(session.world().now() + 100_000);
     let texts = texts_during(session, us);
-    let is_steady = !changes_too_often(&texts) && texts.iter().all(|text| text.starts_with(title));
+    let is_steady = texts.len() == 1 && texts.iter().all(|text| text.contains(title));
     assert!(is_steady, "{}: {texts:#?}", session.scenario().protocol.id);
 }
 
@@ -205,7 +181,7 @@ fn a_crashed_primary_of_the_next_view_is_the_cause() {
     session.advance(4_000_000);
     assert!(session.perform(Verb::Heal));
     let texts = texts_during(&mut session, 100_000);
-    let cause = "n1, the primary of view 1, has crashed.";
+    let cause = "n1 cannot lead now, and n2 is next, in view 2.";
     assert!(texts.len() == 1 && texts[0].contains(cause), "{texts:#?}");
     assert!(session.report().stalled.is_none(), "the run recovers by itself");
     session.advance(8_000_000);
@@ -218,11 +194,10 @@ fn short_timeouts_have_one_explanation_and_one_remedy() {
     (scenario.network.min_us, scenario.network.delta_us) = (700_000, 900_000);
     let mut session = Session::try_new(scenario).unwrap();
     session.advance(4_000_000);
-    let texts = texts_during(&mut session, 3_000_000);
-    assert!(texts.len() == 1 && texts[0].contains("Timeouts are too short"), "{texts:#?}");
-    let remedy = view(&mut session).headline.suggestion.clone().unwrap();
-    let Try::RestartWith(setting) = remedy.what else { panic!("{remedy:?}") };
-    let mut repaired = Session::try_new(with_longer_timeouts(session.scenario(), setting)).unwrap();
+    assert_says(&mut session, &["In a copy with longer timeouts, progress resumed."], &[]);
+    let remedy = view(&mut session).headline.suggestions.first().cloned().unwrap();
+    let Try::Replay(replay) = remedy.what else { panic!("{remedy:?}") };
+    let mut repaired = Session::try_new(Scenario::clone(&replay)).unwrap();
     repaired.advance(60_000_000);
     assert!(repaired.world().max_delivered_index() > 0, "{:?}", repaired.scenario().settings);
 }
@@ -238,12 +213,10 @@ fn the_page_and_the_report_name_a_rejected_pre_vote() {
     let mut session = Session::try_new(rejected_pre_vote()).unwrap();
     session.advance(2_000_000);
     let texts = texts_during(&mut session, 13_000_000);
-    let cause = "n0 still hears the old leader n3, so it rejects the pre-votes of n1 and n2.";
-    assert!(texts.len() == 1 && texts[0].contains(cause) && texts[0].contains("“Check quorum”"), "{texts:#?}");
+    let cause = "The old leader n3 is still heard by n0, and the others are no quorum.";
+    assert!(texts.len() == 1 && texts[0].contains(cause), "{texts:#?}");
     let why = session.report().stalled.unwrap().why;
-    // A button offers the repair, so only the report names it.
-    let explanation = why.strip_suffix(" Healing the network would end the stall.").expect(&why);
-    assert!(texts[0].ends_with(&explanation.replace("check_quorum", "“Check quorum”")), "{why}");
+    assert!(why.contains(&texts[0]) && why.ends_with("with the network healed, progress resumed."), "{why}");
 }
 
 fn player(session: Session) -> Player {
@@ -256,24 +229,10 @@ fn no_narrated_election_replaces_the_explanation() {
     let unstable = setup::destabilize(player.session().world()).unwrap();
     player.play();
     assert!(player.act(Action::Step(unstable)));
-    let explanation = player.view().headline.title.clone();
     let leader = player.session().world().leaderships().last().unwrap().node;
     assert!(player.act(Action::Step(Verb::Crash { node: leader })));
     for frame in 0..600 {
-        assert_eq!(player.view().headline.title, explanation, "frame {frame}");
+        assert!(player.view().headline.text().contains("The network is unstable."), "frame {frame}");
         player.advance(f64::from(frame) * 16.0);
-    }
-}
-
-#[test]
-fn a_restarted_node_is_not_called_crashed() {
-    let mut player = player(running("raft", Model::Synchronous));
-    let node = player.session().world().leaderships().last().unwrap().node;
-    assert!(player.act(Action::Step(Verb::Propose { node, value: "x".to_owned() })));
-    for (verb, state) in [(Verb::Crash { node }, "crashed"), (Verb::Restart { node, disk_lost: false }, "restarted")] {
-        assert!(player.act(Action::Step(verb)));
-        // Choosing a speed ends the narration of the crash.
-        player.set_speed(3);
-        assert_eq!(player.view().headline.title, format!("{node} has {state}, and you have no reply."));
     }
 }

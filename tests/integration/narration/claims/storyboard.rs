@@ -176,7 +176,9 @@ fn check(session: &Session) -> Checked {
         let (reported, faults) =
             (reported.sum::<usize>(), milestones().filter(|milestone| milestone.kind == MilestoneKind::Fault).count());
         let is_reported = |node, epoch| panel.changes.contains(&Change::Leads { node, epoch });
+        // A primary that restarts in its old view has won nothing.
         let unreported = milestones()
+            .filter(|mark| after.trace().events[mark.event as usize].kind != EventKind::Start)
             .find(|mark| matches!(mark.kind, MilestoneKind::Elected { epoch } if !is_reported(mark.node, epoch)));
         if reported != faults || unreported.is_some() && after.scenario().protocol.problem == Problem::Replication {
             return Err(format!(

@@ -1,73 +1,13 @@
 //! Checks for text that is true but misleading: it mixes different moments, omits the cause, or uses obscure names.
 
 use crate::claims::Checked;
-use consensus_protocols::protocol::{NodeId, NodeSet};
-use consensus_protocols::protocols::registry;
-use consensus_views::claims::{Claim, LogClaim, NetworkClaim, NodeClaim, PaxosClaim};
+use consensus_protocols::protocol::NodeId;
 use consensus_views::colour;
 use consensus_views::protocols::broadcast::words;
 use consensus_views::protocols::picture::Picture;
 use test_support::ensure;
 use test_support::visitor::Moment;
 use test_support::witness::is_named;
-
-/// Checks that the reason given for deposing a leader concerns the current election, or the one that the leader in the
-/// title won.
-pub(super) fn one_moment(moment: &Moment<'_>) -> Checked {
-    let Moment { world, witness, view, .. } = *moment;
-    let (summary, protocol) = (&view.headline.summary, world.scenario().protocol);
-    let leader_in_title = summary.title.iter().find_map(|claim| match *claim {
-        Claim::Log(LogClaim::Leads(node) | LogClaim::LeadsNow(node) | LogClaim::StillLeads(node)) => Some(node),
-        _ => None,
-    });
-    // Each round of Multi-Paxos has one ballot number per node.
-    let stride = if protocol.id == "multi-paxos" { witness.all.len() as u64 } else { 1 };
-    let epochs = || witness.up.iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch);
-    for claim in summary.claims() {
-        let sentence = claim.sentence(protocol);
-        match *claim {
-            Claim::Network(NetworkClaim::TakenForDead { leader, .. } | NetworkClaim::GaveUp { leader }) => {
-                let tenure = world.leaderships().iter().rev().find(|leadership| leadership.node == leader).unwrap();
-                let successor = world
-                    .leaderships()
-                    .iter()
-                    .find(|leadership| leadership.from > tenure.from && leadership.to.is_none());
-                let challenged = successor.is_some_and(|next| epochs().any(|epoch| epoch > next.epoch));
-                ensure!(leader_in_title != Some(leader), "“{sentence}”, but it leads");
-                ensure!(
-                    leader_in_title.is_some() || successor.is_none() || challenged,
-                    "“{sentence}”, but it has a successor"
-                );
-                ensure!(
-                    epochs().all(|epoch| epoch / stride <= tenure.epoch / stride + 1),
-                    "“{sentence}” was elections ago"
-                );
-            }
-            Claim::Network(NetworkClaim::LateElections { .. }) => {
-                ensure!(
-                    !sentence.contains(|character: char| character.is_ascii_digit()),
-                    "“{sentence}” reads as a count"
-                );
-            }
-            _ => {}
-        }
-    }
-    Ok(())
-}
-
-/// Checks that a headline which counts too few nodes for a quorum names the recovering nodes, which do not count.
-pub(super) fn missing_quorum(moment: &Moment<'_>) -> Checked {
-    let Moment { world, witness, view, .. } = *moment;
-    let recovering: NodeSet = witness.running().iter().filter(|node| world.cluster().recovering(*node)).collect();
-    let counts = view.headline.summary.claims().any(|claim| match *claim {
-        Claim::Log(LogClaim::Reaches { reached, quorum, .. }) => reached < quorum.need,
-        Claim::Nodes(NodeClaim::TooFew { .. }) | Claim::Log(LogClaim::SideRule(_)) => true,
-        _ => false,
-    });
-    let named = view.headline.summary.claims().any(|claim| *claim == Claim::Nodes(NodeClaim::Recovering(recovering)));
-    ensure!(!counts || recovering.is_empty() || named, "{recovering:?} recover: {:?}", view.headline.lead);
-    Ok(())
-}
 
 /// Checks that the list of guarantees cites no codes (capitals followed by digits), names commands as the log cells do,
 /// and never compares a node with itself.
@@ -122,18 +62,4 @@ pub(super) fn orders(moment: &Moment<'_>) -> Checked {
     });
     ensure!(is_reported, "“{caption}”");
     Ok(())
-}
-
-#[test]
-fn a_typed_value_keeps_its_case_at_the_start_of_a_sentence() {
-    let typed = || "iPad".to_owned();
-    let claims = [
-        Claim::Paxos(PaxosClaim::Chosen { ballot: 1, value: typed() }),
-        Claim::Log(LogClaim::Unlogged { commands: vec![typed()], retried: false }),
-        Claim::Log(LogClaim::EarlierEpoch { command: typed(), leader: NodeId(0) }),
-    ];
-    for claim in claims {
-        let sentence = claim.sentence(registry::find("raft").unwrap());
-        assert!(sentence.starts_with("“iPad” is"), "{sentence}");
-    }
 }

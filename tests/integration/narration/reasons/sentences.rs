@@ -3,7 +3,8 @@
 use crate::reasons::{culprits, effort, run, scenario, start};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 use consensus_protocols::protocols::registry;
-use consensus_simulation::diagnosis::{Cause, diagnose};
+use consensus_simulation::account::{Rule, Sentence};
+use consensus_simulation::diagnosis::diagnose;
 use consensus_simulation::properties::Status;
 use consensus_simulation::scenario::library;
 use consensus_simulation::simulation::{Random, World};
@@ -113,50 +114,28 @@ fn with_cuts(protocol: &str, nodes: u8, cuts: &[(u8, u8)]) -> World {
 
 #[test]
 fn a_missing_quorum_describes_the_links_as_they_are() {
-    let mut forms = [0; 3];
+    let mut proofs = 0;
     for protocol in registry::ALL {
         for seed in effort(20, 60).seeds() {
             let mut random = Random::stream(seed, 3);
             let (n, tenths) = (random.within(3, 5) as u8, random.within(3, 7));
             let links = (0..n).flat_map(|from| (0..n).map(move |to| (from, to))).filter(|(from, to)| from != to);
             let cuts: Vec<(u8, u8)> = links.filter(|_| random.below(10) < tenths).collect();
-            let diagnosis = diagnose(&with_cuts(protocol.id, n, &cuts));
-            let Some(why) =
-                diagnosis.filter(|diagnosis| diagnosis.kind == Cause::NoQuorum).map(|diagnosis| diagnosis.why)
-            else {
-                continue;
-            };
+            let Some(diagnosis) = diagnose(&with_cuts(protocol.id, n, &cuts)) else { continue };
+            let [Sentence::Rule(Rule::NoQuorum { connected, .. })] = diagnosis.evidence[..] else { continue };
             let reach = |a: NodeId, b: NodeId| !cuts.contains(&(a.0, b.0)) && !cuts.contains(&(b.0, a.0));
-            let all = NodeSet::all(n.into());
-            let max_reachable =
-                all.iter().map(|a| all.iter().filter(|b| a != *b && reach(a, *b)).count()).max().unwrap();
-            let sentence = why.rsplit(". ").next().unwrap();
-            let number = sentence.split(' ').find_map(|word| word.parse::<usize>().ok());
-            let (form, is_true) = match sentence.split([' ', ',']).filter_map(node).collect::<Vec<_>>()[..] {
-                [] if number.is_none() => (0, sentence.starts_with("No two") && max_reachable == 0),
-                [] => (1, number == Some(max_reachable)),
-                [hub, ref others @ ..] => {
-                    let groups = (0..1 << n).map(NodeSet).filter(|group| Some(group.len()) == number);
-                    let mut cliques = groups.filter(|group| group.iter().all(|a| group.iter().all(|b| reach(a, b))));
-                    (2, number.is_some() && others.iter().all(|other| reach(hub, *other)) && cliques.next().is_none())
-                }
-            };
-            assert!(is_true, "{} without {cuts:?}: {why}", protocol.id);
-            forms[form] += 1;
+            let groups = (0..1 << n).map(NodeSet).filter(|group| group.len() > connected);
+            let mut cliques = groups.filter(|group| group.iter().all(|a| group.iter().all(|b| reach(a, b))));
+            assert!(cliques.next().is_none(), "{} without {cuts:?}: {connected}", protocol.id);
+            proofs += 1;
         }
     }
-    assert!(forms.iter().all(|count| *count > 0), "{forms:?}");
+    assert!(proofs > 20, "{proofs}");
 }
 
 #[test]
 fn a_star_has_a_center_but_no_three_nodes_that_reach_each_other() {
-    let why = diagnose(&with_cuts("pbft", 4, &[(1, 2), (2, 1), (1, 3), (3, 1), (2, 3), (3, 2)])).unwrap().why;
-    assert!(why.ends_with("n0 reaches n1, n2 and n3, but no 3 running nodes all reach each other."), "{why}");
-}
-
-#[test]
-fn a_cut_at_the_sequencer_is_named_with_its_direction() {
-    let why = |cut| diagnose(&with_cuts("sequencer", 3, &[cut])).unwrap().why;
-    assert_eq!(why((0, 1)), "The sequencer n0 cannot reach n1, so no numbered message arrives there.");
-    assert_eq!(why((1, 0)), "No message of n1 reaches the sequencer n0, so none gets a number.");
+    let world = with_cuts("pbft", 4, &[(1, 2), (2, 1), (1, 3), (3, 1), (2, 3), (3, 2)]);
+    let why = diagnose(&world).unwrap().why(&world);
+    assert!(why.ends_with("A quorum is three, but at most two nodes can vote together."), "{why}");
 }

@@ -49,18 +49,23 @@ fn no_quorum() {
     let cases = [
         (json!([crash(0), crash(1), crash(2), propose(3)]), 1, "n0, n1 and n2 are down"),
         (json!([pause(0), pause(1), pause(2), propose(3)]), 1, "n0, n1 and n2 are paused"),
-        (json!([crash(4), pause(1), pause(2), propose(3)]), 1, "but only 2 are. n4 is down. n1 and n2 are paused."),
+        (
+            json!([crash(4), pause(1), pause(2), propose(3)]),
+            1,
+            "n4 is down. n1 and n2 are paused. A quorum is three, but at most two nodes",
+        ),
         (json!([crash(0), crash(1), crash(2), crash(3), propose(4)]), 2, "are down"),
-        (json!([partition(json!([[0, 1], [2, 3], [4]])), propose(3)]), 1, "reaches more than 1 of the others"),
-        (json!([partition(json!([[0], [1], [2], [3], [4]])), propose(3)]), 1, "No two running nodes reach each other"),
+        (json!([partition(json!([[0, 1], [2, 3], [4]])), propose(3)]), 1, "separates n0 and n1 from n2 and n3 from n4"),
+        (json!([partition(json!([[0], [1], [2], [3], [4]])), propose(3)]), 1, "no two nodes can vote"),
         (json!([crash(0), crash(1), crash(2), partition(json!([[3], [0, 1, 2, 4]])), propose(3)]), 2, "are down"),
         (json!([crash(4), partition(json!([[0, 1], [2, 3, 4]])), propose(3)]), 1, "n4 is down"),
     ];
     for (script, changes, expected_text) in cases {
+        let (session, _) = stalled("raft", 5, script.clone());
         let diagnosis = apply_remedy("raft", 5, script);
-        assert_eq!((diagnosis.cause, diagnosis.change.len()), ("no quorum reachable", changes), "{diagnosis:?}");
-        assert!(diagnosis.why.contains(expected_text), "{}", diagnosis.why);
-        assert!(diagnosis.why.contains("3 of 5 nodes must be up"), "{}", diagnosis.why);
+        let why = diagnosis.why(session.world());
+        assert_eq!((diagnosis.cause.name(), diagnosis.change.len()), ("no quorum reachable", changes), "{diagnosis:?}");
+        assert!(why.contains(expected_text) && why.contains("A quorum is three"), "{why}");
     }
     let script = json!([{ "at_ms": 1, "do": "crash", "node": 0 }, { "at_ms": 1, "do": "crash", "node": 1 },
                         { "at_ms": 2, "do": "propose", "node": 2, "value": "x" }]);
@@ -82,7 +87,7 @@ fn an_unavailable_sequencer_is_diagnosed() {
         (json!([partition(json!([[0]])), propose(1)]), "sequencer cut off"),
         (json!([cut(1, 0), propose(1)]), "sequencer cut off"),
     ] {
-        assert_eq!(apply_remedy("sequencer", 3, script).cause, cause);
+        assert_eq!(apply_remedy("sequencer", 3, script).cause.name(), cause);
     }
 }
 

@@ -24,7 +24,6 @@ mod presets;
 mod report;
 mod stability;
 mod stall_cases;
-mod stall_clauses;
 mod stall_experiments;
 mod stalls;
 mod stop;

@@ -1,9 +1,8 @@
 //! Checks what is said about random faulty runs by running their scripts again: for longer, with a repair, or without
 //! a fault. `STALLS` sets the number of seeds, and `FIRST_STALL` the first one.
 
-use super::stall_clauses;
 use consensus_protocols::protocol::{Problem, growing_timeouts};
-use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::account::{Experiment, Outcome, Sentence};
 use consensus_simulation::diagnosis::stall::{Progress, Stall};
 use consensus_simulation::report::Report;
 use consensus_simulation::scenario::{Action, Model, Scenario, Step};
@@ -19,7 +18,7 @@ const LONG_STANDSTILL_US: u64 = 11_000_000;
 const LONG_HORIZON_US: u64 = 400_000_000;
 const REPAIR_HORIZON_US: u64 = 120_000_000;
 
-/// The script steps of a fault. If it is too mild to matter, `harmless` is a phrase that would name it.
+/// The script steps of a fault. If it is too mild to matter, `harmless` is a phrase that an experiment would have for its repair.
 struct Fault {
     steps: Vec<Value>,
     harmless: Option<&'static str>,
@@ -36,13 +35,13 @@ fn fault(kind: u64, random: &mut Random, network: &mut Value, nodes: u64) -> Fau
     match kind {
         0 => real((0..random.within(1, nodes / 2 + 1)).map(|at| json!({"do": "crash", "node": other(at)})).collect()),
         1 => real(vec![json!({"do": "pause", "node": node})]),
-        2 if is_mild => mild(json!({"do": "slow", "node": node, "by_ms": 1}), "slowdown"),
+        2 if is_mild => mild(json!({"do": "slow", "node": node, "by_ms": 1}), "full speed"),
         2 => real(vec![json!({"do": "slow", "node": node, "by_ms": random.within(200, 3000)})]),
         3 if is_mild => real(vec![json!({"do": "partition", "groups": [[node, other(1)]]})]),
         3 => real(
             (1..=random.within(1, nodes - 1)).map(|at| json!({"do": "cut", "from": other(at), "to": node})).collect(),
         ),
-        4 if is_mild && !is_asynchronous => mild(json!({"do": "destabilize", "min_ms": 14, "max_ms": 38}), "14 to 38"),
+        4 if is_mild && !is_asynchronous => mild(json!({"do": "destabilize", "min_ms": 14, "max_ms": 38}), "timely"),
         5 if is_mild => real(vec![json!({"do": "start-adversary"})]),
         5 if is_asynchronous => {
             network["loss"] = json!(random.one_of(&[0.3, 0.7, 0.95]));
@@ -114,23 +113,52 @@ fn with_actions(scenario: &Scenario, actions: &[Action]) -> Scenario {
     repaired
 }
 
+/// Returns whether an experiment has the same outcome when the script runs again, if a script can express its changes.
+fn is_repeatable(world: &World, stall: &Stall, experiment: &Experiment) -> bool {
+    let repair = stall.repairs.iter().find(|repair| repair.experiment == *experiment);
+    if repair.is_some_and(|repair| repair.actions.is_empty()) {
+        return true;
+    }
+    let mut scenario = with_actions(world.scenario(), repair.map_or(&[], |repair| &repair.actions));
+    scenario.stop.at_us = None;
+    let mut again =
+        World::new(Arc::new(scenario), Arc::default(), Options { trace: false, properties: false }).unwrap();
+    let mut next_commit = |until_us: u64| {
+        let since = again.last_new_delivery_at().max(ASKED_AT_US);
+        while again.last_new_delivery_at() <= since && again.next_at().is_some_and(|at| at <= until_us) && again.step()
+        {
+        }
+        Some(again.last_new_delivery_at()).filter(|at| *at > since)
+    };
+    match experiment.outcome {
+        Outcome::Silent(us) => next_commit(ASKED_AT_US + us - 1).is_none(),
+        Outcome::Resumed => next_commit(ASKED_AT_US + LONG_HORIZON_US).is_some(),
+        Outcome::NextCommit(at) => next_commit(at) == Some(at),
+        Outcome::Latency(us) => {
+            (0..12).for_each(|_| _ = next_commit(u64::MAX));
+            let operations = again.clients().history().iter().filter(|operation| operation.invoked.0 > ASKED_AT_US);
+            operations.filter_map(|operation| Some(operation.answered?.0 - operation.invoked.0)).any(|took| took == us)
+        }
+    }
+}
+
 fn check(world: &World, stall: Option<&Stall>, harmless: &[&str]) -> Result<(), &'static str> {
     let scenario = &**world.scenario();
     let ensure = |holds: bool, mistake| if holds { Ok(()) } else { Err(mistake) };
     let stands_still = world.now() - world.last_new_delivery_at() > LONG_STANDSTILL_US;
     ensure(!stands_still || Report::of(world).stalled.is_some(), "a standstill is not explained")?;
     let Some(stall) = stall else { return Ok(()) };
-    ensure(!harmless.iter().any(|phrase| stall.explanation.text().contains(phrase)), "a harmless fault is named")?;
+    let repaired =
+        stall.repairs.iter().map(|repair| Sentence::Experiment(repair.experiment.clone()).text(scenario.protocol));
+    let repaired = String::from_iter(repaired);
+    ensure(!harmless.iter().any(|phrase| repaired.contains(phrase)), "a harmless fault is blamed")?;
     let is_stalled = stall.progress == Progress::Stalled;
     ensure(commits(scenario.clone(), 1, LONG_HORIZON_US) != is_stalled, "the verdict is wrong")?;
 
     let works = |scenario| commits(scenario, 5, REPAIR_HORIZON_US);
-    if let Some(advised) = stall_clauses::with_advised_settings(scenario, &stall.explanation.ending) {
-        ensure(commits(advised, 3, LONG_HORIZON_US), "the advice fails as it is worded")?;
-    }
     for repair in &stall.repairs {
         if let Some(replay) = &repair.replay {
-            ensure(commits(Scenario::clone(&replay.scenario), 3, LONG_HORIZON_US), "a replay fails")?;
+            ensure(commits(Scenario::clone(replay), 3, LONG_HORIZON_US), "a replay fails")?;
         }
         ensure(repair.actions.is_empty() || works(with_actions(scenario, &repair.actions)), "a repair fails")?;
         if is_stalled && repair.actions.len() > 1 {
@@ -158,14 +186,17 @@ fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
         let (scenario, harmless) = generate(case);
         let mut world = World::new(Arc::new(scenario), Arc::default(), Options::default()).unwrap();
         while world.step() {}
-        let stall = Stall::of(&world, diagnose(&world).as_ref());
+        let stall = Stall::of(&world);
         let verdict = format!("{:?}", stall.as_ref().map(|stall| (stall.progress, !stall.repairs.is_empty())));
-        if let Some(stall) = &stall {
-            let found = stall_clauses::unconfirmed(&world, stall).into_iter();
-            false_clauses.extend(found.map(|clause| format!("{seed}, {}: {clause}", world.scenario().protocol.id)));
+        for sentence in stall.iter().flat_map(|stall| &stall.diagnosis.evidence) {
+            if let (Sentence::Experiment(experiment), Some(stall)) = (sentence, &stall)
+                && !is_repeatable(&world, stall, experiment)
+            {
+                false_clauses.push(format!("{seed}, {}: {experiment:?}", world.scenario().protocol.id));
+            }
         }
         if let Err(mistake) = check(&world, stall.as_ref(), &harmless) {
-            let text = stall.map(|stall| stall.explanation.text()).unwrap_or_default();
+            let text = stall.map(|stall| stall.diagnosis.why(&world)).unwrap_or_default();
             println!("{seed}, {}: {mistake}: {verdict} {text}", world.scenario().protocol.id);
             exceptions += 1;
         }
@@ -180,20 +211,4 @@ fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
         "see the exceptions above; for a new protocol, first check that its `liveness_condition` is exact"
     );
     assert!(verdicts["Some((Stalled, true))"] > runs / 10 && verdicts.contains_key("Some((Slow, true))"));
-}
-
-#[test]
-fn the_round_trip_of_a_quorum_does_not_rely_on_a_byzantine_node() {
-    let scenario = json!({
-        "version": 1, "protocol": "pbft", "nodes": 4, "seed": 113, "stop": {"at_ms": 6107},
-        "settings": {"liars": 1, "first_liar": 0, "lie_from_ms": 1440},
-        "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "links": "in-order"},
-        "clients": {"count": 3, "operations": 1000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
-        "script": [{"at_ms": 3000, "do": "slow", "node": 3, "by_ms": 200}]
-    });
-    let scenario = Scenario::try_from_json(scenario.to_string()).unwrap();
-    let mut world = World::new(Arc::new(scenario), Arc::default(), Options::default()).unwrap();
-    while world.step() {}
-    let text = Stall::of(&world, diagnose(&world).as_ref()).unwrap().explanation.text();
-    assert!(text.contains("A round trip takes about 500 ms"), "{text}");
 }

@@ -26,7 +26,7 @@ fn stall(session: &Session) -> (Cause, String) {
     let report = Report::of(session.world());
     assert!(!report.violated(), "{:?}", report.properties);
     let diagnosis = session.diagnosis().expect("a reason");
-    (diagnosis.kind, diagnosis.why)
+    (diagnosis.cause, diagnosis.why(session.world()))
 }
 
 fn broken(session: &Session) -> Vec<TimingAssumption> {
@@ -40,14 +40,13 @@ fn propose(at_ms: u64, node: u8) -> Value {
 #[test]
 fn a_slow_disk_is_a_broken_assumption() {
     let session = run_file(include_str!("../testdata/verdicts/slow-disk.json"));
-    let why = "The disks are too slow for the timeouts: election_timeout_ms is 150 to 300 ms, but a message and its answer \
-               can take 400 ms with writes of 150 ms.";
-    assert_eq!(stall(&session), (Cause::SlowDisks, why.to_owned()));
+    let (cause, why) = stall(&session);
+    assert!(cause == Cause::SlowDisks && why.contains("A write to a disk takes up to 150 ms."), "{why}");
     assert_eq!(Report::of(session.world()).assumptions[0].broken, TimingAssumption::FastDisks.sentence());
 
-    // The setting that the diagnosis offers ends the stall.
+    // The setting that the breach suggests ends the stall.
     let mut scenario = Scenario::clone(session.scenario());
-    scenario.settings.extend(session.diagnosis().unwrap().restart_with);
+    scenario.settings.extend(session.world().timing_breaches()[0].enough);
     let repaired = Session::open(Recording::new(scenario)).unwrap();
     assert!(repaired.world().clients().all_answered() && broken(&repaired).is_empty());
 }
@@ -67,7 +66,7 @@ fn every_protocol_delivers_or_blames_its_disks_or_timeouts() {
             let overrides = json!({ "disk": { "min_us": write_us, "max_us": write_us }, "stop": { "at_ms": 45_000 } });
             let session = run(protocol.id, network, json!([propose(1500, 0)]), overrides);
             let report = Report::of(session.world());
-            let cause = session.diagnosis().map(|diagnosis| diagnosis.kind);
+            let cause = session.diagnosis().map(|diagnosis| diagnosis.cause);
             let is_blamed =
                 matches!(cause, Some(Cause::SlowDisks | Cause::ShortTimeouts)) && !broken(&session).is_empty();
             let is_delivered = report.nodes.iter().any(|node| node.applied > 0);
@@ -97,10 +96,10 @@ fn equal_election_timeouts_are_a_broken_assumption() {
 }
 
 #[test]
-fn an_idle_primary_that_only_sends_is_named_as_a_gap_of_vr() {
+fn an_idle_primary_that_only_sends_is_named() {
     let mut session = run_file(include_str!("../testdata/verdicts/deaf-primary.json"));
     let (cause, why) = stall(&session);
-    assert!(cause == Cause::DeafLeader && why.contains("known gap of VR"), "{why}");
+    assert!(cause == Cause::DeafLeader && why.contains("cannot reach the primary n0"), "{why}");
     session.seek(session.world().events() / 2);
     for verb in session.diagnosis().unwrap().change {
         session.perform(verb);
@@ -130,7 +129,7 @@ fn no_reply_is_required_for_a_client_that_cannot_reach_the_leader() {
 #[test]
 fn a_stall_names_the_lost_disk() {
     let session = run_file(include_str!("../testdata/verdicts/wiped-of-two.json"));
-    let why = "n1 has lost its disk and will never vote again: 2 of 2 nodes must vote, but only 1 can.";
+    let why = "Nothing has been committed for 26.0 s. n1 has lost a disk. A quorum is two, but no two nodes can vote together.";
     assert_eq!(stall(&session), (Cause::LostDisk, why.to_owned()));
     let agreement = session.world().properties(None).into_iter().find(|property| property.name == "Agreement");
     let why = "since its restart, n1 has not delivered position 1, where it had delivered a before".to_owned();
@@ -152,7 +151,7 @@ fn faults_that_keep_coming_are_a_reason() {
 fn a_long_timeout_is_a_reason() {
     let overrides = json!({ "settings": { "election_timeout_ms": [60_000, 90_000] }, "stop": { "at_ms": 20_000 } });
     let (cause, why) = stall(&run("raft", partially_synchronous(), json!([propose(0, 0)]), overrides));
-    assert!(cause == Cause::LongDelays && why.starts_with("The Election timer of n"), "{why}");
+    assert!(cause == Cause::LongDelays && why == "Nothing has been committed for 20.0 s.", "{why}");
 }
 
 #[test]
@@ -228,7 +227,7 @@ fn a_random_run_violates_nothing_and_says_why_it_makes_no_progress() {
                 } else if world.now() - since > LONG_US {
                     let diagnosis = diagnose(&world);
                     let cause =
-                        diagnosis.unwrap_or_else(|| panic!("at {} µs: {}", world.now(), scenario.to_json())).kind;
+                        diagnosis.unwrap_or_else(|| panic!("at {} µs: {}", world.now(), scenario.to_json())).cause;
                     assert_ne!(cause, Cause::NoProgress, "at {} µs: {}", world.now(), scenario.to_json());
                     causes.push(cause);
                 }
@@ -297,15 +296,14 @@ fn clocks_that_are_set_back_are_no_fault_of_the_protocol() {
 fn a_missing_answer_comes_with_the_reason_why_it_is_missing() {
     let late = json!({ "at_ms": 0, "do": "destabilize", "share": 1, "min_ms": 50_000, "max_ms": 60_000 });
     let (cause, why) = stall(&run("raft", partially_synchronous(), json!([late, propose(1500, 1)]), json!({})));
-    assert!(cause == Cause::SilentQuorum && why.ends_with("Before GST, messages can be late or lost."), "{why}");
+    assert!(cause == Cause::SilentQuorum && why.contains("The network is unstable. n0 has 1 of 2 pre-votes"), "{why}");
 }
 
 #[test]
 fn an_entry_of_an_older_term_waits_for_a_newer_one_and_not_for_acknowledgements() {
     let file = include_str!("../testdata/verdicts/old-term-entry.json");
     let session = run_file(file);
-    let why = "Index 1 is of the older term 1, and waits for an entry of the leader's own: n0 leads term 2, and commits it \
-               only together with a new command. n0 and n2 are a quorum that has it.";
+    let why = "n1 is down. The entry at index 1 is of an older term, so n0 commits it only together with a new one.";
     assert_eq!(stall(&session), (Cause::OlderEntry, why.to_owned()));
     assert_eq!(session.world().cluster().waits(NodeId(0)), []);
 
@@ -338,7 +336,7 @@ fn retries_after_a_manual_script_are_named_and_change_no_run() {
         let crash = |node: u8| json!({ "do": "crash", "node": node });
         for script in [json!([propose(0, 0)]), json!([propose(0, 0), crash(1), crash(2)])] {
             let (_, why) = stall(&run(protocol, manual_network(), script, json!({})));
-            assert!(why.contains(r#"add "retry": false"#), "{protocol}: {why}");
+            assert!(why.contains(r#"with "retry": false"#), "{protocol}: {why}");
         }
     }
 }

@@ -3,6 +3,7 @@
 use crate::steps::lecturer::{at_some_moment, player};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::{Deck, DeckEntry};
+use consensus_narration::headline::Headline;
 use consensus_presentation::player::Player;
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocols::registry;
@@ -80,7 +81,7 @@ fn slides_from_random_moments_begin_there_and_stop_at_the_chosen_beats() {
             let is_named = point.label.to_lowercase().ends_with(&name.as_ref().unwrap().to_lowercase());
             assert!(*event == point.event && is_named, "seed {seed}: {name:?} for {point:?}");
         }
-        assert!(chosen.is_empty() || shown.view().headline.lead.1 == "My words. All of them.", "seed {seed}");
+        assert!(chosen.is_empty() || shown.view().headline.detail == "My words. All of them.", "seed {seed}");
         let mut back = walk(&mut shown, Player::previous_stop);
         back.reverse();
         assert_eq!((back, &*shown.view().headline.title), (forward, CAPTION), "seed {seed}");
@@ -160,7 +161,7 @@ fn a_shipped_slide_gets_a_caption_and_keeps_its_stops() {
             walk(&mut open_slide(&captioned), Player::next_stop),
             walk(&mut open_slide(&plain), Player::next_stop)
         );
-        assert_eq!(captioned["caption"], open_slide(&plain).view().headline.title);
+        assert_eq!(captioned["caption"], open_slide(&plain).view().headline.top_line());
     }
 }
 
@@ -201,8 +202,9 @@ fn the_name_of_a_beat_appears_below_the_title_unless_the_stop_has_a_text() {
         (headline.title.clone(), under_title("Title", &headline, &shown))
     };
     let (name, first) = next();
-    assert_eq!((first.title.as_str(), first.lead.0), ("Title", name));
-    assert_eq!(next().1.lead, (String::new(), "Mine.".to_owned()));
+    assert_eq!((first.heading.as_str(), first.title), ("Title", name));
+    let (_, second) = next();
+    assert_eq!((second.title.as_str(), second.detail.as_str()), ("", "Mine."));
 }
 
 #[test]
@@ -218,7 +220,7 @@ fn a_violation_is_appended_to_the_authors_text() {
     while !shown.view().headline.title.ends_with("is violated.") {
         assert!(shown.next_stop());
     }
-    let (emphasis, text) = under_title("Title", &shown.view().headline, &shown).lead;
+    let Headline { title: emphasis, detail: text, .. } = under_title("Title", &shown.view().headline, &shown);
     assert!(emphasis.is_empty() && text.starts_with("No. ") && text.ends_with("is violated."), "{emphasis} {text}");
 }
 

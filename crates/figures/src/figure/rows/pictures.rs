@@ -19,9 +19,7 @@ use consensus_views::protocols::ben_or::votes::{Reason, Votes};
 use consensus_views::protocols::broadcast::orders::Orders;
 use consensus_views::protocols::floodset::known_values::Knowledge;
 use consensus_views::protocols::logs::EntryStyle;
-use consensus_views::protocols::paxos::attempts::{
-    Attempt, Attempts, Column, has_missed_accept, is_last_with_decision, shows_decision,
-};
+use consensus_views::protocols::paxos::attempts::{Attempt, Attempts, Column, is_last_with_decision, shows_decision};
 use consensus_views::protocols::words::DECIDES;
 use consensus_views::protocols::work::{Chip, OpenWork};
 use consensus_views::protocols::{ben_or, broadcast, floodset, paxos};
@@ -119,7 +117,7 @@ fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
         // that it missed the Accept.
         None if is_last_with_decision(node, attempt, attempts) => Symbol::Words(paxos::words::LEARNED.to_owned()),
         None if acceptor.too_late && (acceptor.promised || !attempts.detailed) => Symbol::No,
-        None if has_missed_accept(node, attempt, attempts) => Symbol::Words(paxos::words::MISSED.to_owned()),
+        None if acceptor.missed_accept => Symbol::Words(paxos::words::MISSED.to_owned()),
         None => Symbol::Empty,
     }
 }

@@ -32,7 +32,7 @@ use super::FigureError;
 use super::sheet::{self, Sheet};
 use columns::Columns;
 use consensus_engine::session::Session;
-use consensus_simulation::simulation::World;
+use consensus_simulation::account::open_outage;
 use consensus_views::state::run;
 use grid::{MIN_PANEL_WIDTH, Tile, width_per_panel};
 use snapshot::Reader;
@@ -56,15 +56,19 @@ pub struct Storyboard {
     pub panels: Vec<Panel>,
 }
 
-/// Returns whether a storyboard is the best figure for a run: it has had a fault or a Byzantine node, and is not too
-/// large.
-pub(crate) fn suits(world: &World) -> bool {
+/// Returns whether a storyboard is the best figure for a run: it has had a fault or a Byzantine node, or it is a log
+/// that stalls, and it is not too large.
+pub(crate) fn suits(session: &Session) -> bool {
+    let world = session.world();
     // Faults that a script injects into a log before the first message are setup, not turning points.
     let is_scripted_log = run::is_log(world) && world.interventions().is_empty();
     let start = if is_scripted_log { world.trace().messages.get(0).map_or(0, |first| first.sent) } else { 0 };
     let has_faults = !world.byzantine_nodes().is_empty()
-        || run::faults(world).any(|(event, fault)| event >= start && turning_points::is_shown(&fault));
-    has_faults && world.scenario().nodes <= MAX_NODES && world.max_delivered_index() <= MAX_ENTRIES
+        || world.account().faults().any(|(event, fault)| event >= start && turning_points::is_shown(&fault));
+    let has_outage = open_outage(world, world.now()).is_some();
+    let stalls =
+        || run::is_log(world) && (has_outage || super::shown_stall(world, &mut session.stall_watch()).is_some());
+    world.scenario().nodes <= MAX_NODES && world.max_delivered_index() <= MAX_ENTRIES && (has_faults || stalls())
 }
 
 impl Storyboard {

@@ -135,7 +135,7 @@ impl Summary {
             Picture::Knowledge(_) | Picture::Votes(_) if has_entries => facts.push(Fact::Values(snapshot.rows.clone())),
             Picture::Knowledge(_) | Picture::Votes(_) => {}
         }
-        Summary { facts, commands, faults: run::faults(world).count() }
+        Summary { facts, commands, faults: world.account().faults().count() }
     }
 
     /// Scores the information that would be lost without this snapshot between `before` and `after`.
@@ -164,7 +164,7 @@ pub(crate) fn choose(snapshots: &[Snapshot], fork: Option<u32>) -> Vec<usize> {
     // A violation needs its own panel only if a fault follows it. Otherwise the last panel shows it equally well.
     let violation = snapshots.last().and_then(|last| {
         turning_points::violation(&last.world)
-            .filter(|moment| run::faults(&last.world).any(|(event, _)| event >= *moment))
+            .filter(|moment| last.world.account().faults().any(|(event, _)| event >= *moment))
     });
     let is_removable = |index: usize| ![fork, violation].contains(&Some(snapshots[index].world.events()));
     let mut kept: Vec<usize> = (0..snapshots.len()).collect();

@@ -4,13 +4,14 @@
 //! for a term, ballot or view.
 
 use super::MAX_ENTRIES;
+use crate::figure::shown_stall;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::{NodeId, NodeSet};
-use consensus_simulation::diagnosis::stall::{Progress, StallWatch};
-use consensus_simulation::diagnosis::{Diagnosis, diagnose};
+use consensus_simulation::account::open_outage;
+use consensus_simulation::diagnosis::diagnose;
+use consensus_simulation::diagnosis::stall::{Stall, StallWatch};
 use consensus_simulation::simulation::{FIRST_ONE_SHOT, World};
 use consensus_simulation::sorting::CompactSort;
-use consensus_views::claims::log::Election;
 use consensus_views::colour::{self, Label, Names};
 use consensus_views::perspective::Perspective;
 use consensus_views::protocols;
@@ -32,9 +33,6 @@ pub(crate) const DECISION: u64 = u64::MAX;
 
 /// The maximum number of user commands that keep a column of their own.
 const MAX_USER_COMMANDS: usize = 3;
-
-/// The time without progress after which a run that could go on is called stalled, µs.
-const STALL_US: u64 = 1_000_000;
 
 /// A command or a value that a node holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,8 +71,8 @@ pub struct Snapshot {
     pub(crate) picture: Picture,
     /// Indexed by node.
     pub rows: Vec<Row>,
-    /// The reason for the stall, if the run is stalled.
-    pub(crate) stall: Option<Diagnosis>,
+    /// The stall that a report of this moment has.
+    pub stall: Option<Stall>,
 }
 
 impl Snapshot {
@@ -103,11 +101,6 @@ impl Snapshot {
             Picture::Lists => !entry.is_committed() && !self.world.scenario().protocol.is_leaderless_log(),
             _ => entry.epoch > 0,
         }
-    }
-
-    /// Returns how the protocol elects its leader.
-    pub(super) fn election(&self) -> Option<Election> {
-        (protocols::view(self.world.scenario().protocol).election_rule)(self.world.scenario())
     }
 
     /// Returns whether an entry keeps its epoch for ever, so that the same command in another epoch is another entry.
@@ -208,10 +201,10 @@ impl Reader {
         past.follow(session);
         self.previous_rows.clear();
         self.stall_watch = StallWatch::default();
-        moments.iter().map(|events| self.snapshot(session.at(*events), &past)).collect()
+        moments.iter().map(|events| self.snapshot(session.at(*events), &past, Some(events) == moments.last())).collect()
     }
 
-    fn snapshot(&mut self, world: World, past: &Past) -> Snapshot {
+    fn snapshot(&mut self, world: World, past: &Past, is_last: bool) -> Snapshot {
         let perspective = Perspective::everything(&world);
         let cluster = Cluster::of(&perspective, world.now());
         let picture = Picture::of(&perspective, &cluster, past, 2 * MAX_ENTRIES);
@@ -223,21 +216,11 @@ impl Reader {
             Picture::Knowledge(knowledge) => self.read_floodset(&mut rows, knowledge, &cluster),
             Picture::Votes(votes) => read_estimates(&mut rows, votes),
         }
-        let stall = self.stall(&world);
+        // The experiments are too slow for every candidate, and most candidates clearly make progress.
+        let may_stall =
+            is_last || open_outage(&world, world.now()).is_some() || diagnose(&world).is_some_and(|found| found.stuck);
+        let stall = if may_stall { shown_stall(&world, &mut self.stall_watch) } else { None };
         Snapshot { cluster, picture, rows, stall, world }
-    }
-
-    /// Returns why the run is stalled. Without a proof, it must have stood still for a while.
-    fn stall(&mut self, world: &World) -> Option<Diagnosis> {
-        let diagnosis = diagnose(world);
-        if diagnosis.as_ref().is_some_and(|diagnosis| diagnosis.stuck) && !run::has_decided(world) {
-            return diagnosis;
-        }
-        if world.now() < world.last_new_delivery_at() + STALL_US {
-            return None;
-        }
-        let stall = self.stall_watch.stall(world, diagnosis.as_ref())?;
-        (stall.progress == Progress::Stalled).then_some(stall.diagnosis)
     }
 
     fn read_floodset(&mut self, rows: &mut [Row], knowledge: &Knowledge, cluster: &Cluster) {

@@ -5,7 +5,7 @@
 
 use crate::figure::FigureError;
 use consensus_engine::session::Session;
-use consensus_simulation::simulation::{Event, EventKind, MilestoneKind, World};
+use consensus_simulation::simulation::{Event, EventKind, World};
 use consensus_views::state::{requests, run};
 use std::collections::BTreeSet;
 
@@ -31,8 +31,11 @@ pub(crate) fn message_faults(world: &World) -> Vec<(u32, Event)> {
 /// Returns the candidate moments from `from` to the cursor in ascending order, including both ends and `fork`.
 pub(super) fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
     let world = session.world();
-    let mut moments = milestone_moments(world);
-    moments.extend(new_epochs(session, from));
+    let mut moments = recorded_moments(world);
+    // A leaderless log starts an epoch for each command, so its epochs are not turning points.
+    if !session.scenario().protocol.is_leaderless_log() {
+        moments.extend(world.account().campaigns().iter().map(|campaign| campaign.event));
+    }
     moments.extend(byzantine_moments(session, from));
     if !run::is_log(world) {
         moments.extend(requests::sent(world).map(|(event, _)| event));
@@ -45,58 +48,33 @@ pub(super) fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u3
     all.into_iter().filter(|moment| *moment >= from).collect()
 }
 
-/// Returns the candidate moments that the trace records directly: the start, faults, elections and a delivery.
-fn milestone_moments(world: &World) -> BTreeSet<u32> {
-    let milestones = || world.trace().milestones.iter();
+/// Returns the candidate moments that the account has: the start, faults, elections and a delivery.
+fn recorded_moments(world: &World) -> BTreeSet<u32> {
     // The first candidate is the moment at which every node has started.
     let mut moments = BTreeSet::from([u32::from(world.scenario().nodes)]);
 
     // Consecutive faults at the same time count as one turning point.
-    let faults: BTreeSet<u32> = run::faults(world).chain(message_faults(world)).map(|(event, _)| event).collect();
+    let faults: BTreeSet<u32> = world.account().faults().chain(message_faults(world)).map(|(event, _)| event).collect();
     let time = |event: u32| world.trace().events.get(event as usize).map(|event| event.at);
     let follows_fault = |event: u32| event > 0 && faults.contains(&(event - 1)) && time(event - 1) == time(event);
     moments.extend(faults.iter().filter(|event| !follows_fault(**event)));
-    moments.extend(
-        milestones()
-            .filter(|milestone| matches!(milestone.kind, MilestoneKind::Elected { .. }))
-            .map(|milestone| milestone.event),
-    );
-
-    let deliveries: Vec<_> =
-        milestones().filter(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. })).collect();
+    // A node that has won looks like a leader while it still writes its victory to its disk.
+    let winning_call = |event: u32| match world.trace().events[event as usize] {
+        Event { kind: EventKind::Write, cause, .. } => cause,
+        _ => event,
+    };
+    moments.extend(world.account().victories().iter().map(|victory| winning_call(victory.event)));
     // Add a moment in the middle of a run without faults, or just before a single decision.
-    if faults.is_empty() || deliveries.len() == 1 {
-        moments.extend(deliveries.get(deliveries.len() / 2).map(|milestone| milestone.event));
+    let commits = world.account().commits();
+    if faults.is_empty() || commits.len() == 1 {
+        moments.extend(commits.get(commits.len() / 2).map(|commit| commit.first.event));
     }
     moments
 }
 
 /// Returns the moment after the first violation.
 pub(super) fn violation(world: &World) -> Option<u32> {
-    let mut milestones = world.trace().milestones.iter();
-    milestones
-        .find(|milestone| matches!(milestone.kind, MilestoneKind::Violated { .. }))
-        .map(|milestone| milestone.event + 1)
-}
-
-/// Returns the events in which a node is the first to enter a term, ballot, view or round.
-fn new_epochs(session: &Session, from: u32) -> Vec<u32> {
-    let protocol = session.scenario().protocol;
-    // A leaderless log starts an epoch for each command, so its epochs are not turning points.
-    if protocol.epoch_word.is_none() || protocol.is_leaderless_log() {
-        return Vec::new();
-    }
-    let mut world = session.at(from);
-    let mut newest = 0;
-    let mut events = Vec::new();
-    while world.events() < session.world().events() && world.step() {
-        let actor = world.trace().events.last().and_then(|event| world.cluster().summary(event.node));
-        if let Some(summary) = actor.filter(|summary| summary.epoch > newest) {
-            newest = summary.epoch;
-            events.push(world.events() - 1);
-        }
-    }
-    events
+    world.account().violation().map(|(event, _)| event + 1)
 }
 
 /// A moment at which honest nodes hold different commands at one log index.

@@ -4,7 +4,6 @@
 use super::{Episode, Topic};
 use consensus_narration::command::input;
 use consensus_simulation::simulation::{Event, EventKind, MessageStatus, World};
-use consensus_views::state::run;
 
 /// The number of episodes after a fault that are searched for one that the fault affects.
 const MAX_EPISODES_AFTER_FAULT: usize = 8;
@@ -25,7 +24,7 @@ pub(crate) fn choose(
     if let Some(index) = [Topic::Script, Topic::Violation, Topic::Decision].into_iter().find_map(find_topic) {
         return Some(index);
     }
-    let faults: Vec<(u32, Event)> = run::faults(present).filter(|(event, _)| *event >= since).collect();
+    let faults: Vec<(u32, Event)> = present.account().faults().filter(|(event, _)| *event >= since).collect();
     let last_fault = faults.last().map_or(since, |(event, _)| *event);
     if is_stalled && let Some(index) = stalled_episode(episodes, last_fault) {
         return Some(index);
@@ -51,7 +50,7 @@ fn stalled_episode(episodes: &[Episode], last_fault: u32) -> Option<usize> {
 /// Returns the last election with a fault between the previous victory and its own end. An election without a winner
 /// counts only if no node leads at present.
 fn election_after_fault(episodes: &[Episode], faults: &[(u32, Event)], present: &World) -> Option<usize> {
-    let has_leader = run::running(present).iter().any(|node| present.leadership(node).is_some());
+    let has_leader = present.running().iter().any(|node| present.leadership(node).is_some());
     let mut last_victory = 0;
     let mut found = None;
     for (index, episode) in episodes.iter().enumerate().filter(|(_, episode)| episode.is_election()) {

@@ -10,7 +10,8 @@ use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::NodeActionKind;
 use consensus_narration::beats::twins::Twin;
 use consensus_protocols::protocol::{Command, NodeId, Problem, Purpose};
-use consensus_simulation::simulation::{MessageStatus, MilestoneKind};
+use consensus_simulation::account::EpochEvent;
+use consensus_simulation::simulation::MessageStatus;
 use consensus_views::protocols::narration::{MessageRole, Narration, Succession};
 use consensus_views::state::run;
 use indexmap::IndexMap;
@@ -51,14 +52,6 @@ pub(super) struct Key {
     candidacy: Option<(NodeId, u32)>,
 }
 
-/// A node becomes the leader of an epoch.
-#[derive(Clone, Copy)]
-pub(super) struct Victory {
-    pub event: u32,
-    pub node: NodeId,
-    pub epoch: u64,
-}
-
 struct Election {
     /// The number of elections that were won before this one.
     prior_victories: usize,
@@ -80,7 +73,7 @@ pub(super) struct Threads<'a> {
     pub of_message: Vec<Vec<Key>>,
     /// The events in which each command is delivered; in a log, only the first one.
     pub deliveries: IndexMap<Command, Vec<(u32, NodeId)>>,
-    victories: Vec<Victory>,
+    victories: Vec<EpochEvent>,
     elections: Vec<Election>,
 }
 
@@ -93,12 +86,8 @@ impl<'a> Threads<'a> {
                 deliveries.entry(*command).or_default().push((action.event, action.node));
             }
         }
-        let victories = source.world.trace().milestones.iter().filter_map(|mark| match mark.kind {
-            MilestoneKind::Elected { epoch } if source.events.contains(&mark.event) => {
-                Some(Victory { event: mark.event, node: mark.node, epoch })
-            }
-            _ => None,
-        });
+        let victories =
+            source.world.account().victories().iter().filter(|won| source.events.contains(&won.event)).copied();
         let mut threads = Threads {
             source,
             narration: &consensus_views::protocols::view(source.world.scenario().protocol).narration,
@@ -117,7 +106,7 @@ impl<'a> Threads<'a> {
     }
 
     /// Returns the victory with which an election ends.
-    pub(crate) fn victory(&self, election: usize) -> Option<Victory> {
+    pub(crate) fn victory(&self, election: usize) -> Option<EpochEvent> {
         let prior_victories = self.elections[election].prior_victories;
         // Of several elections between two victories, all but the last were interrupted without a winner.
         let is_last = self.elections.get(election + 1).is_none_or(|next| next.prior_victories > prior_victories);
@@ -125,7 +114,7 @@ impl<'a> Threads<'a> {
     }
 
     /// Returns the first broadcast that the winner of an election sends as leader.
-    pub(crate) fn announcement(&self, victory: Victory) -> Vec<usize> {
+    pub(crate) fn announcement(&self, victory: EpochEvent) -> Vec<usize> {
         let messages = &self.source.messages;
         let handler = self.source.world.trace().trigger(victory.event);
         let later = (messages.partition_point(|message| message.record.sent < handler)..messages.len())
@@ -301,12 +290,13 @@ impl<'a> Threads<'a> {
     /// Returns whether `event` starts a new election instead of continuing `election`. That requires a fault since the
     /// last thread began, and that the election has lasted long or an entry was committed meanwhile.
     fn is_interrupted(&self, election: &Election, event: u32) -> bool {
-        let milestones = &self.source.world.trace().milestones;
-        let first = milestones.partition_point(|mark| mark.event <= election.last_thread_start);
-        let since = || milestones.from(first).take_while(|mark| mark.event < event);
+        let account = self.source.world.account();
+        let since = election.last_thread_start + 1..event;
         let is_long = self.time(event).saturating_sub(self.time(election.first_thread_start)) > LONG_ELECTION_US;
-        since().any(|mark| mark.kind == MilestoneKind::Fault)
-            && (is_long || since().any(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. })))
+        let commits = account.commits();
+        let next_commit = commits.get(commits.partition_point(|commit| commit.first.event < since.start));
+        account.faults().any(|(fault, _)| since.contains(&fault))
+            && (is_long || next_commit.is_some_and(|commit| commit.first.event < event))
     }
 }
 

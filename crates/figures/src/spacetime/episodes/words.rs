@@ -96,20 +96,19 @@ pub(crate) fn omitted(name: &str, more: usize) -> String {
 }
 
 /// Returns the caption for omitted attempts, each given by its name and the node that started it.
-pub(crate) fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], are_failed_elections: bool) -> String {
-    let names_candidate =
-        are_failed_elections && matches!(succession(world), Succession::Candidacies | Succession::Ballots);
+pub(crate) fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], are_elections: bool) -> String {
+    let names_candidate = are_elections && matches!(succession(world), Succession::Candidacies | Succession::Ballots);
     let name =
         |(name, node): &(&str, NodeId)| if names_candidate { format!("{node} in {name}") } else { (*name).to_owned() };
     let names = Vec::from_iter(attempts.iter().map(name).collect::<IndexSet<_>>());
     let (one, many) = succession(world).attempt();
-    match (are_failed_elections, attempts.len()) {
+    match (are_elections, attempts.len()) {
         (true, number) => {
             // Several attempts can share a name, so a count of the other names would not add up.
             let is_complete = names.len() <= MAX_LISTED + 1;
             let examples =
                 if is_complete { joined(&names) } else { format!("such as {}", joined(&names[..MAX_LISTED])) };
-            format!("Not drawn: {} without success ({examples}).", count(number, one, many))
+            format!("Not drawn: {} ({examples}).", count(number, one, many))
         }
         _ => format!("Not drawn: the messages of {}.", short_list(&names)),
     }
@@ -135,7 +134,7 @@ pub(crate) fn deliveries_left_out(world: &World, commands: &[Command]) -> String
 }
 
 pub(crate) fn stall(reason: &str) -> String {
-    format!("The run stalls. {reason}")
+    format!("At the end of the run: {reason}")
 }
 
 pub(crate) fn later(events: &[String]) -> String {

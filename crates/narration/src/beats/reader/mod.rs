@@ -35,7 +35,7 @@ use super::epochs::EpochHistory;
 use super::item::{Item, Note, Thread, VoteRecord};
 use super::phrases;
 use consensus_protocols::erased::AnyProtocol;
-use consensus_protocols::protocol::{Command, NodeId};
+use consensus_protocols::protocol::{Command, Effect, NodeId};
 use consensus_simulation::scenario::Scheduler;
 use consensus_simulation::simulation::{EventKind, World};
 use consensus_simulation::trace::{TraceEvent, Tracer};
@@ -91,6 +91,8 @@ pub(super) struct Reader {
     /// The items that have not been taken yet.
     pub items: Vec<Item>,
     pub epochs: EpochHistory,
+    /// The last node that has turned a command away, and the leader that it has named.
+    pub last_redirect: Option<(NodeId, Option<NodeId>)>,
     /// Each node's current vote, in an election in which votes can change.
     votes: IndexMap<NodeId, VoteRecord>,
     groups: Groups,
@@ -113,6 +115,7 @@ impl Reader {
             tracer: Tracer::new(world),
             items: Vec::new(),
             epochs: EpochHistory::default(),
+            last_redirect: None,
             votes: IndexMap::new(),
             groups: Groups::default(),
             rounds: Vec::new(),
@@ -126,6 +129,7 @@ impl Reader {
 
     /// Starts the narration here. Discards the items so far, but remembers the broadcasts that a crash interrupted.
     pub(crate) fn begin_story(&mut self) {
+        self.last_redirect = None;
         let notes = self.items.drain(..).flat_map(|item| item.notes);
         self.results.earlier_partial_broadcasts =
             notes.filter(|note| matches!(note, Note::PartialBroadcast { .. })).collect();
@@ -147,6 +151,11 @@ impl Reader {
         let Some(traced) = self.tracer.next() else { return false };
         let first_new_item = self.items.len();
         self.epochs.record(&traced, self.protocol().problem);
+        for effect in &traced.effects {
+            if let Effect::Redirect { to, .. } = *effect {
+                self.last_redirect = Some((traced.event.node, to));
+            }
+        }
         self.read_arrival(&traced);
         self.read_grant(&traced);
         self.read_loss(&traced);

@@ -122,9 +122,7 @@ impl Reader {
 
     /// Adds an item if a node becomes the leader in this event.
     pub(super) fn read_election(&mut self, traced: &Rc<TraceEvent>) {
-        let elected =
-            |kind: &MilestoneKind| if let MilestoneKind::Elected { epoch } = kind { Some(*epoch) } else { None };
-        let Some(epoch) = traced.milestones.iter().find_map(elected) else { return };
+        let Some(epoch) = self.world().account().victory_in(traced.number).map(|victory| victory.epoch) else { return };
         let handler_call = &*self.acting_call(traced);
         let world = self.world();
         let node = handler_call.event.node;
@@ -189,7 +187,7 @@ impl Reader {
         let number = traced.number;
         let node = traced.event.node;
         let world = self.world();
-        let violates = traced.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Violated { .. }));
+        let violates = self.world().account().violation().is_some_and(|(event, _)| event == traced.number);
         let delivers = !traced.delivered.is_empty();
         let may_be_consequence = match self.results.last_violation {
             Some(Violation { event, nodes_disagree }) => {

@@ -8,7 +8,6 @@ use crate::beats::claim::Fold;
 use crate::beats::{phrases, template};
 use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_simulation::simulation::{MessageRecord, MilestoneKind};
-use consensus_views::claims::decision::DuelClaim;
 use consensus_views::english::{count, joined};
 use consensus_views::protocols::narration::Succession;
 use consensus_views::state::safety::rests_on_bounds;
@@ -110,7 +109,7 @@ impl Narrator<'_> {
             _ => "most Accepts are",
         };
         let is_livelock = is_undecided && self.world.monitor().violated().is_none();
-        let livelock = if is_livelock { DuelClaim::Livelock.sentence() } else { String::new() };
+        let livelock = if is_livelock { "This livelock costs progress, but not safety." } else { "" };
         let rivals = template::nodes(fold.rivals);
         format!(
             "{rivals} preempt each other: {subject} refused, because a rival’s Prepare has begun a higher ballot. \

@@ -3,6 +3,7 @@
 //!
 //! The *stage* is the picture of the cluster. A Byzantine node runs as two copies, its *twins*.
 
+pub mod actions;
 mod byzantine;
 mod entries;
 mod faults;

@@ -293,7 +293,6 @@ impl Protocol for Vr {
             Deadline::new("view_change_timeout_ms", "a view change", 3, 2),
             Deadline::heartbeat("view_change_timeout_ms", "commit_ms"),
         ])
-        .with_deaf_leader("This is a known gap of VR: an idle primary expects no answers.")
         .with_phases(&[
             ("normal operation", &["PREPARE", "PREPAREOK", "COMMIT"]),
             ("view change", &["STARTVIEWCHANGE", "DOVIEWCHANGE", "STARTVIEW"]),

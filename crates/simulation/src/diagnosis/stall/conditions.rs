@@ -3,7 +3,7 @@
 //! Stored lessons, challenges and `expect` steps depend on the exact event at which such a condition becomes true. These
 //! rules therefore must not change, and use no experiment. No text is derived from them.
 
-use super::{FAILOVER_STEPS, FAILOVER_TIMEOUTS, RootCause, has_decided, is_starting, leaders, proof, timely_step_us};
+use super::{FAILOVER_STEPS, FAILOVER_TIMEOUTS, has_decided, is_starting, leaders, proof, timely_step_us};
 use crate::diagnosis::{Cause, Diagnosis, diagnose, long_wait, timeouts};
 use crate::scenario::Model;
 use crate::simulation::World;
@@ -17,7 +17,7 @@ const REPORTED_STEPS: u64 = 3;
 /// Returns whether `name` is what the nodes are waiting for, or the likely root cause.
 pub fn has_cause(world: &World, name: &str) -> bool {
     let diagnosis = diagnose(world);
-    if diagnosis.as_ref().is_some_and(|diagnosis| diagnosis.cause == name) {
+    if diagnosis.as_ref().is_some_and(|diagnosis| diagnosis.cause.name() == name) {
         return true;
     }
     let patience = REPORTED_STEPS * world.network().max_timely_delay_us();
@@ -29,17 +29,17 @@ pub fn has_cause(world: &World, name: &str) -> bool {
         return false;
     }
     let cause = root_cause(world, diagnosis.as_ref());
-    cause.is_some_and(|cause| cause.kind().name() == name && (cause != RootCause::NoFault || diagnosis.is_none()))
+    cause.is_some_and(|cause| cause.name() == name && (cause != Cause::NoProgress || diagnosis.is_none()))
 }
 
 /// Tries the possible root causes in order of precedence.
-fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
+fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Cause> {
     let protocol = world.scenario().protocol;
     if is_starting(world) || has_decided(world) {
         return None;
     }
     if let Some(proof) = proof(world, diagnosis) {
-        return Some(RootCause::Blocked(proof));
+        return Some(proof.cause);
     }
 
     // Elapsed time is meaningless under a manual scheduler, and synchronous rounds end on time even without messages.
@@ -48,24 +48,19 @@ fn root_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause>
     }
 
     // These causes are certain enough to be reported before a client has waited long.
-    let uses_network = world.scenario().nodes > 1;
-    let adversary_is_active = world.has_active_adversary();
-    if uses_network && adversary_is_active {
-        return Some(RootCause::Adversary);
-    }
-    if uses_network && world.is_unstable() {
-        return Some(RootCause::Unstable);
+    if world.scenario().nodes > 1 && (world.has_active_adversary() || world.is_unstable()) {
+        return Some(Cause::LateMessages);
     }
     if let Some(old_leader) = leaders::old_leader(world) {
-        return Some(old_leader);
+        return Some(old_leader.cause);
     }
     if !is_overdue(world) {
-        return short_timeouts(world).or_else(|| leaders::unavailable_primaries(world));
+        return short_timeouts(world).or_else(|| leaders::unavailable_primaries(world).map(|skipped| skipped.cause));
     }
     // A persistent fault causes repeated view changes. Some of them hit an unavailable primary, but that is only a
     // symptom, so the fault takes precedence.
     persistent_cause(world, diagnosis)
-        .or_else(|| leaders::unavailable_primaries(world))
+        .or_else(|| leaders::unavailable_primaries(world).map(|skipped| skipped.cause))
         .or_else(|| fallback_cause(world))
 }
 
@@ -85,12 +80,12 @@ fn is_overdue(world: &World) -> bool {
 
 /// Finds timeouts that are shorter than the scenario's delays. With such long delays it would take long for the wait to
 /// become overdue, so this cause is reported earlier.
-fn short_timeouts(world: &World) -> Option<RootCause> {
+fn short_timeouts(world: &World) -> Option<Cause> {
     let limit = (timeouts::MIN_ATTEMPTS * timeouts::longest_us(world)).max(COMMIT_STEPS * timely_step_us(world));
     if client_wait_us(world) <= limit {
         return None;
     }
-    long_wait::timing_breach(world).filter(|diagnosis| diagnosis.kind == Cause::ShortTimeouts).map(RootCause::Diagnosed)
+    long_wait::timing_breach(world).map(|breach| breach.cause).filter(|cause| *cause == Cause::ShortTimeouts)
 }
 
 /// Returns the time for which a client has waited since the last fault and the last new delivery, µs.
@@ -100,29 +95,28 @@ fn client_wait_us(world: &World) -> u64 {
 }
 
 /// Finds a fault or a setting that explains a long wait.
-fn persistent_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<RootCause> {
+fn persistent_cause(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Cause> {
     if !world.byzantine_nodes().is_empty() && !world.can_progress() {
-        return Some(RootCause::Byzantine(world.byzantine_nodes()));
+        return Some(Cause::Byzantine);
     }
     if let Some(diagnosis) = lasting_diagnosis(world, diagnosis) {
-        return Some(RootCause::Diagnosed(diagnosis));
+        return Some(diagnosis.cause);
     }
     if let Some(outdated) = leaders::outdated_candidates(world) {
-        return Some(outdated);
+        return Some(outdated.cause);
     }
-    let slowed = long_wait::slowed_nodes(world);
-    if !slowed.is_empty() {
-        return Some(RootCause::Slowed(slowed));
+    if !long_wait::slowed_nodes(world).is_empty() {
+        return Some(Cause::LateMessages);
     }
     let needs_quorum = world.scenario().protocol.problem != Problem::Broadcast;
-    (needs_quorum && has_partial_cuts(world, world.running())).then_some(RootCause::PartialCuts)
+    (needs_quorum && has_partial_cuts(world, world.running())).then_some(Cause::DisturbedElections)
 }
 
 /// Returns a diagnosis that will not change while the stall lasts: the `current` one if it qualifies, and otherwise a
 /// problem in the scenario's setup.
 fn lasting_diagnosis(world: &World, current: Option<&Diagnosis>) -> Option<Diagnosis> {
     if let Some(current) = current
-        && matches!(current.kind, Cause::HeldMessage | Cause::OlderEntry)
+        && matches!(current.cause, Cause::HeldMessage | Cause::OlderEntry)
     {
         return Some(current.clone());
     }
@@ -131,12 +125,12 @@ fn lasting_diagnosis(world: &World, current: Option<&Diagnosis>) -> Option<Diagn
 
 /// Returns the cause of a long wait that no fault explains. This applies only to replicated logs: in other protocols a
 /// client keeps waiting for one particular node, which may simply be unavailable.
-fn fallback_cause(world: &World) -> Option<RootCause> {
+fn fallback_cause(world: &World) -> Option<Cause> {
     if world.scenario().protocol.problem != Problem::Replication {
         return None;
     }
     let is_asynchronous = world.network().config().model == Model::Asynchronous;
-    Some(if is_asynchronous { RootCause::UnboundedDelays } else { RootCause::NoFault })
+    Some(if is_asynchronous { Cause::LateMessages } else { Cause::NoProgress })
 }
 
 /// Returns whether connectivity among the `running` nodes is asymmetric or not transitive, unlike in a clean partition.

@@ -3,21 +3,17 @@
 //! A *participant* is a member that is running and not recovering. It is *available* if it reaches a quorum of
 //! participants. An *epoch* is a term, ballot or view.
 
-use super::root_cause::{RootCause, UnavailablePrimaries};
+use crate::account::Rule;
+use crate::diagnosis::{Cause, Diagnosis};
 use crate::simulation::World;
 use crate::sorting::CompactSort;
 use consensus_protocols::protocol::known_settings::PRE_VOTE;
 use consensus_protocols::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use std::cmp::Reverse;
 
-/// Returns the members that are running and not recovering.
-pub(super) fn participants(world: &World) -> NodeSet {
-    world.running().intersection(world.members()).intersection(world.recovered())
-}
-
 /// Returns the participants that reach a quorum of participants.
 pub(super) fn available(world: &World) -> NodeSet {
-    let participants = participants(world);
+    let participants = world.voters();
     let quorum = world.quorum();
     participants.iter().filter(|node| world.network().neighbors(*node, participants).len() >= quorum).collect()
 }
@@ -36,7 +32,7 @@ fn available_without_leader(world: &World) -> Option<NodeSet> {
 ///
 /// Primaries take turns in the order of their ids. If n0 led view 0, and n0 and n1 are down, then view 1 must time out
 /// before n2 takes over in view 2.
-pub(crate) fn unavailable_primaries(world: &World) -> Option<RootCause> {
+pub(crate) fn unavailable_primaries(world: &World) -> Option<Diagnosis> {
     if world.scenario().protocol.model().leadership != LeaderModel::Rotating {
         return None;
     }
@@ -51,14 +47,14 @@ pub(crate) fn unavailable_primaries(world: &World) -> Option<RootCause> {
     // Find the consecutive views around `next_view` whose primaries are all unavailable.
     let first_view = (last_led_view + 1..=next_view).rev().take_while(is_skipped).last()?;
     let successor_view = (next_view..).find(|view| !is_skipped(view))?;
-    let primaries = (first_view..successor_view).map(primary).collect();
-    let skipped = UnavailablePrimaries { first_view, primaries, successor: primary(successor_view) };
-    Some(RootCause::UnavailablePrimaries(skipped))
+    let skipped = (first_view..successor_view).map(primary).collect();
+    let rule = Rule::NextPrimary { skipped, node: primary(successor_view), view: successor_view };
+    Some(Diagnosis::pending(Cause::UnavailablePrimary, skipped).with(rule))
 }
 
 /// Returns the highest view that a quorum has reached. A single replica can be further ahead.
 fn view_of_quorum(world: &World) -> Option<u64> {
-    let summaries = participants(world).iter().filter_map(|node| world.cluster().summary(node));
+    let summaries = world.voters().iter().filter_map(|node| world.cluster().summary(node));
     let mut views: Vec<u64> = summaries.map(|summary| summary.epoch).collect();
     views.compact_sort_by_key(|view| Reverse(*view));
     views.get(world.quorum() - 1).copied()
@@ -68,7 +64,7 @@ fn view_of_quorum(world: &World) -> Option<u64> {
 ///
 /// For example, the leader n0 can send but not receive. It commits nothing, but its followers never time out, and the
 /// remaining nodes are too few to elect another leader.
-pub(crate) fn old_leader(world: &World) -> Option<RootCause> {
+pub(crate) fn old_leader(world: &World) -> Option<Diagnosis> {
     // In an all-to-all protocol, backups time out on pending commands, so heartbeats do not prevent a view change.
     if world.network().is_fully_connected() || world.scenario().protocol.model().all_to_all {
         return None;
@@ -76,7 +72,7 @@ pub(crate) fn old_leader(world: &World) -> Option<RootCause> {
     // Stop unless a connected quorum lacks a leader.
     available_without_leader(world)?;
 
-    let participants = participants(world);
+    let participants = world.voters();
     let (_, leader) = crate::diagnosis::newest_leader(world)?;
     let followers: NodeSet = participants.without(leader).iter().filter(|node| follows(world, *node, leader)).collect();
     let others = participants.without(leader).difference(followers);
@@ -90,7 +86,8 @@ pub(crate) fn old_leader(world: &World) -> Option<RootCause> {
     // Without pre-vote, a candidate's higher epoch makes the followers abandon the leader. A deliberately broken
     // variant of the protocol may skip the pre-vote.
     let has_pre_vote = world.flag(PRE_VOTE) == Some(true) && world.scenario().variant == "correct";
-    (rejected.is_empty() || has_pre_vote).then_some(RootCause::OldLeader { leader, followers, rejected })
+    let diagnosis = Diagnosis::pending(Cause::OldLeader, followers.union(NodeSet::of(leader)));
+    (rejected.is_empty() || has_pre_vote).then(|| diagnosis.with(Rule::OldLeader { leader, followers }))
 }
 
 /// Returns whether `node` accepts `leader` and receives its heartbeats on time. Slowed ones can miss the timeout.
@@ -102,12 +99,12 @@ fn follows(world: &World, node: NodeId, leader: NodeId) -> bool {
 
 /// Detects that no available node can win an election, because each needs the vote of a node with a more up-to-date log
 /// (Ongaro and Ousterhout 2014, §5.4.1).
-pub(crate) fn outdated_candidates(world: &World) -> Option<RootCause> {
+pub(crate) fn outdated_candidates(world: &World) -> Option<Diagnosis> {
     if !world.scenario().protocol.model().restricts_elections {
         return None;
     }
     let candidates = available_without_leader(world)?;
-    let participants = participants(world);
+    let participants = world.voters();
     let mut voters = NodeSet::default();
     for candidate in candidates.iter() {
         let candidate_last = last_entry_id(world, candidate)?;
@@ -118,7 +115,8 @@ pub(crate) fn outdated_candidates(world: &World) -> Option<RootCause> {
         }
         voters = voters.union(newer);
     }
-    Some(RootCause::OutdatedCandidates { candidates, voters: voters.difference(candidates) })
+    let rule = Rule::OutdatedLog { candidates, voters: voters.difference(candidates) };
+    Some(Diagnosis::pending(Cause::OutdatedLog, candidates).with(rule))
 }
 
 /// Returns the epoch and the index of a node's last entry, or `None` if that entry is compacted.

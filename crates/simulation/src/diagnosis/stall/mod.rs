@@ -1,37 +1,28 @@
-//! Explains a stall by experiment.
+//! Finds the cause of a stall, and its repairs, by proof or by experiment.
 //!
 //! 1. `trial` continues a copy of the run without its future faults and repairs, and `finding` judges the outcome.
-//! 2. `search` removes `faults` from further copies, to find the smallest [`Repair`]s.
-//! 3. `blame` chooses the faults to name, `evidence` measures the run, and `explanation` writes the text.
+//! 2. `search` makes `changes` to further copies, to find the smallest [`Repair`]s.
 //!
 //! The experiments have a budget in events, and never change the run. A run that is provably stuck, as without a quorum,
 //! keeps the proof of its [`Diagnosis`], and only its repairs are tried.
 
-mod blame;
+mod changes;
 mod conditions;
-mod evidence;
-mod explanation;
-mod faults;
 mod finding;
 mod leaders;
 mod repair;
-mod root_cause;
 mod search;
 mod trial;
 mod watch;
 
 pub use conditions::has_cause;
-pub use explanation::Explanation;
-pub use faults::varied_timeouts;
-pub use repair::{Repair, Replay};
-pub use root_cause::{RootCause, UnavailablePrimaries};
+pub use repair::Repair;
 pub use watch::StallWatch;
 
-use super::{Cause, Diagnosis, all_nodes, long_wait, timeouts, unavailable_sequencer};
-use crate::scenario::{Action, Verb};
+use super::{Cause, Diagnosis, broadcast, diagnose, long_wait, timeouts};
+use crate::account::{Experiment, Sentence};
 use crate::simulation::World;
-use consensus_protocols::protocol::{LivenessCondition, NodeSet, Problem, TimingModel};
-use faults::Fault;
+use consensus_protocols::protocol::{LivenessCondition, Problem, TimingModel};
 use finding::Finding;
 
 /// The number of timeouts that an ordinary change of leader may take.
@@ -50,7 +41,7 @@ pub enum Progress {
     Slow,
     /// It resumes by itself.
     Recovering,
-    /// The experiment ran out of events.
+    /// No experiment has told.
     Unknown,
 }
 
@@ -58,132 +49,88 @@ pub enum Progress {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stall {
     pub progress: Progress,
-    /// The fault or setting that is mainly responsible.
-    pub cause: RootCause,
-    /// The text that is shown to the user.
-    pub explanation: Explanation,
-    /// The same result in the form that reports use.
+    /// The cause, with the proof or the experiments as its evidence.
     pub diagnosis: Diagnosis,
     /// The smallest changes that have worked in a copy of the run. Each one is enough.
     pub repairs: Vec<Repair>,
-    /// See [`Finding::is_very_slow`].
-    is_very_slow: bool,
+    /// Whether reports and figures show it. They omit a run that is idle, slightly slow or about to recover.
+    pub is_serious: bool,
 }
 
 impl Stall {
-    /// Returns the stall of a run, if it has one. `diagnosis` is the result of [`diagnose`](super::diagnose) for
-    /// `world`. This can take many milliseconds, so use a [`StallWatch`] to follow a run.
-    pub fn of(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Stall> {
-        StallWatch::default().stall(world, diagnosis)
+    /// Returns the stall of a run, if it has one. This can take many milliseconds, so use a [`StallWatch`] to follow a
+    /// run.
+    pub fn of(world: &World) -> Option<Stall> {
+        StallWatch::default().stall(world)
     }
 
-    fn explain(world: &World, diagnosis: Option<&Diagnosis>, finding: Option<&Finding>) -> Option<Stall> {
-        if is_starting(world) || has_decided(world) {
+    /// Works like [`Stall::of`] for a [serious](Stall::is_serious) stall, and spares an idle run the experiments.
+    pub fn serious(world: &World) -> Option<Stall> {
+        if !is_awaited(world, diagnose(world).as_ref()) {
             return None;
         }
-        if let Some(proof) = proof(world, diagnosis) {
-            return Some(Stall::proven(world, proof, finding));
-        }
-        match finding {
-            Some(finding) => finding.is_notable(world).then(|| Stall::found(world, finding)),
-            None => Stall::untested(world),
-        }
+        Stall::of(world).filter(|stall| stall.is_serious)
     }
 
-    fn proven(world: &World, proof: Diagnosis, finding: Option<&Finding>) -> Stall {
-        let finding = finding.filter(|_| matches!(proof.kind, Cause::NoQuorum | Cause::LostDisk));
-        let repairs = finding.map(|finding| finding.repairs.clone()).unwrap_or_default();
-        Stall {
-            progress: Progress::Stalled,
-            explanation: Explanation::proven(world, &proof, finding),
-            diagnosis: if repairs.is_empty() { proof.clone() } else { with_remedy(proof.clone(), &repairs) },
-            cause: RootCause::Blocked(proof),
-            repairs,
-            is_very_slow: false,
+    /// Combines the present state of the nodes with the result of the experiments, if that is known.
+    fn explain(world: &World, finding: Option<&Finding>) -> Option<Stall> {
+        let diagnosis = diagnose(world);
+        let is_awaited = is_awaited(world, diagnosis.as_ref());
+        let is_open = !is_starting(world) && !has_decided(world) && world.scenario().protocol.source().is_none();
+        if is_open && let Some(proof) = proof(world, diagnosis.as_ref()) {
+            let finding = finding.filter(|_| matches!(proof.cause, Cause::NoQuorum | Cause::LostDisk));
+            let repairs = finding.map(|finding| finding.repairs.clone()).unwrap_or_default();
+            return Some(Stall { progress: Progress::Stalled, diagnosis: proof, repairs, is_serious: is_awaited });
         }
+        let found = finding.filter(|finding| is_open && finding.is_notable(world)).map(|finding| {
+            let is_serious =
+                finding.progress == Progress::Stalled || finding.is_very_slow() || has_long_standstill(world);
+            Stall { is_serious: is_awaited && is_serious, ..Stall::found(world, finding) }
+        });
+        if found.as_ref().is_some_and(|stall| stall.is_serious) {
+            return found;
+        }
+        let untested = if is_open && world.network().adversarial() && has_long_standstill(world) {
+            Some(Diagnosis::pending(Cause::LateMessages, world.running()))
+        } else {
+            diagnosis.filter(|diagnosis| is_beyond_experiments(world, diagnosis))
+        };
+        let untested = untested.map(|diagnosis| Stall {
+            progress: if diagnosis.stuck { Progress::Stalled } else { Progress::Unknown },
+            diagnosis,
+            repairs: Vec::new(),
+            is_serious: true,
+        });
+        untested.or(found)
     }
 
     fn found(world: &World, finding: &Finding) -> Stall {
-        let cause = finding.root_cause(world);
-        let explanation = Explanation::found(world, finding, &cause);
-        let kind = match (finding.progress, cause.kind()) {
-            (Progress::Slow, _) => Cause::SlowProgress,
-            (Progress::Recovering, kind) if kind != Cause::UnavailablePrimary => Cause::Recovering,
-            (_, kind) => kind,
+        let mut diagnosis = finding.diagnosis(world);
+        diagnosis.cause = match finding.progress {
+            Progress::Slow => Cause::SlowProgress,
+            Progress::Recovering if diagnosis.cause != Cause::UnavailablePrimary => Cause::Recovering,
+            _ => diagnosis.cause,
         };
-        let faulty: NodeSet = finding.blamed.iter().filter_map(Fault::node).collect();
-        let nodes = if faulty.is_empty() { cause.nodes(world) } else { faulty };
-        let diagnosis = with_remedy(Diagnosis::pending(kind, explanation.text(), nodes), &finding.repairs);
-        Stall {
-            progress: finding.progress,
-            cause,
-            explanation,
-            diagnosis,
-            repairs: finding.repairs.clone(),
-            is_very_slow: finding.is_very_slow(),
-        }
-    }
-
-    /// Explains without an experiment how the FLP scheduler stalls a run, or late messages slow a broadcast down.
-    fn untested(world: &World) -> Option<Stall> {
-        let network = world.network();
-        let is_broadcasting = world.scenario().protocol.problem == Problem::Broadcast
-            && world.scenario().nodes > 1
-            && !network.manual()
-            && (!world.clients().all_answered() || world.in_flight().next().is_some());
-        let (progress, cause, change) = if network.adversarial() && has_long_standstill(world) {
-            (Progress::Stalled, RootCause::Adversary, Vec::new())
-        } else if is_broadcasting && world.has_unbounded_adversary() {
-            (Progress::Slow, RootCause::Adversary, vec![Verb::StopAdversary])
-        } else if is_broadcasting && world.is_unstable() {
-            (Progress::Slow, RootCause::Unstable, vec![Verb::Stabilize])
-        } else {
-            return None;
-        };
-        let explanation = Explanation::untested(world, progress, &cause);
-        let diagnosis = Diagnosis { change, ..Diagnosis::pending(cause.kind(), explanation.text(), world.running()) };
-        Some(Stall { progress, cause, explanation, diagnosis, repairs: Vec::new(), is_very_slow: false })
+        let unchanged = finding.outcome(world).map(|outcome| Experiment { changes: Vec::new(), outcome });
+        let repaired = finding.repairs.first().map(|repair| repair.experiment.clone());
+        diagnosis.evidence.extend(unchanged.into_iter().chain(repaired).map(Sentence::Experiment));
+        Stall { progress: finding.progress, diagnosis, repairs: finding.repairs.clone(), is_serious: false }
     }
 }
 
-/// Replaces the remedy of `diagnosis` by the first of `repairs` that it can express.
-fn with_remedy(mut diagnosis: Diagnosis, repairs: &[Repair]) -> Diagnosis {
-    diagnosis.change.clear();
-    let actions = repairs.iter().map(|repair| &repair.actions).find(|actions| !actions.is_empty());
-    for action in actions.into_iter().flatten() {
-        match action {
-            Action::Step(verb) => diagnosis.change.push(verb.clone()),
-            Action::ReleaseMessage { id } => diagnosis.release.push(*id),
-            _ => {}
-        }
-    }
-    diagnosis.restart_with = repairs.iter().find_map(Repair::only_setting);
-    diagnosis
+/// Returns whether a node or a client is waiting for anything.
+fn is_awaited(world: &World, diagnosis: Option<&Diagnosis>) -> bool {
+    diagnosis.is_some() || world.clients().waiting_since().is_some()
 }
 
-/// Returns the diagnosis to print in a report. A run that is slightly slow, or recovers, needs a long standstill.
-/// `diagnosis` is the result of [`diagnose`](super::diagnose) for `world`.
-pub(crate) fn reported(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis> {
-    let is_user_program = world.scenario().protocol.source().is_some();
-    if is_user_program || (diagnosis.is_none() && world.clients().waiting_since().is_none()) {
-        return diagnosis;
-    }
-    match Stall::of(world, diagnosis.as_ref()) {
-        Some(stall) if stall.progress == Progress::Stalled || stall.is_very_slow || has_long_standstill(world) => {
-            Some(stall.diagnosis)
-        }
-        _ => diagnosis.filter(|diagnosis| is_beyond_experiments(world, diagnosis)),
-    }
-}
-
-/// Returns whether `diagnosis` is worth showing although the experiments have found no stall. They ask only whether
-/// a log can grow under the present faults, and not whether every node and every client is served.
-pub fn is_beyond_experiments(world: &World, diagnosis: &Diagnosis) -> bool {
+/// Returns whether `diagnosis` counts although the experiments have found no stall. They ask only whether a log can
+/// grow under the present faults, and not whether every node and every client is served.
+fn is_beyond_experiments(world: &World, diagnosis: &Diagnosis) -> bool {
     let is_tested_log = world.scenario().protocol.problem == Problem::Replication && is_testable(world);
     let has_lagging_node = || !has_clients(world) && long_wait::find(world).is_some();
     !is_tested_log
         || diagnosis.stuck
-        || matches!(diagnosis.kind, Cause::RepeatedFaults | Cause::ClientCutOff | Cause::OlderEntry)
+        || matches!(diagnosis.cause, Cause::RepeatedFaults | Cause::ClientCutOff | Cause::OlderEntry)
         || has_lagging_node()
 }
 
@@ -213,9 +160,9 @@ fn proof(world: &World, diagnosis: Option<&Diagnosis>) -> Option<Diagnosis> {
     let needs_all =
         protocol.problem == Problem::Broadcast && protocol.liveness_condition == LivenessCondition::AllNodes;
     let missing_node = if needs_all {
-        all_nodes::find(world)
+        broadcast::missing_node(world)
     } else {
-        world.needed_node().and_then(|node| unavailable_sequencer(world, node))
+        world.needed_node().and_then(|node| broadcast::unavailable_sequencer(world, node))
     };
     missing_node.or_else(|| diagnosis.filter(|diagnosis| diagnosis.stuck).cloned())
 }

@@ -7,7 +7,7 @@ use crate::diagnosis::{long_wait, newest_leader, timeouts};
 use crate::replay::FaultRoles;
 use crate::scenario::{Action, Scenario, Verb};
 use crate::simulation::{Options, World};
-use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use std::future::poll_fn;
 use std::pin::pin;
 use std::sync::Arc;
@@ -21,8 +21,6 @@ const TRIAL_EVENTS: u32 = 300_000;
 const SLICE_EVENTS: u32 = 128;
 /// The number of commands whose latency is measured.
 const SAMPLE_COMMANDS: usize = 9;
-/// Latencies count as even if none differs from their median by more than this factor.
-const MAX_LATENCY_SPREAD: u64 = 2;
 /// The horizon allows for this many timeouts and message delays.
 const HORIZON_ATTEMPTS: u64 = 20;
 /// It also allows for this many expiries of the longest armed timer, which may have grown.
@@ -57,36 +55,22 @@ impl Budget {
     }
 }
 
-/// A run that an experiment repeats from its start.
-pub(super) struct Rerun {
-    pub world: World,
-}
-
-impl Rerun {
-    /// Starts a run whose faults follow `roles`.
-    pub(super) fn new(scenario: Arc<Scenario>, roles: &FaultRoles) -> Option<Rerun> {
-        let options = Options { trace: false, properties: false };
-        let mut world = World::new(scenario, Arc::default(), options).ok()?;
-        world.follow_roles(roles);
-        Some(Rerun { world })
-    }
-
-    /// Executes the events up to the time `until`, or until `is_done`. Returns `None` if there are too many.
-    pub(super) async fn advance(
-        &mut self,
-        budget: &mut Budget,
-        until: u64,
-        is_done: impl Fn(&World) -> bool,
-    ) -> Option<()> {
-        let world = &mut self.world;
-        while !is_done(world) && world.next_at().is_some_and(|at| at <= until) && world.step() {
-            if world.events() > MAX_REPLAYED_EVENTS {
-                return None;
-            }
-            budget.spend().await;
+/// Runs `scenario`, whose faults follow `roles`, up to the time `until`. Returns `None` if it has too many events.
+pub(super) async fn rerun(
+    scenario: Arc<Scenario>,
+    roles: &FaultRoles,
+    until: u64,
+    budget: &mut Budget,
+) -> Option<World> {
+    let mut world = World::new(scenario, Arc::default(), Options { trace: false, properties: false }).ok()?;
+    world.follow_roles(roles);
+    while world.next_at().is_some_and(|at| at <= until) && world.step() {
+        if world.events() > MAX_REPLAYED_EVENTS {
+            return None;
         }
-        Some(())
+        budget.spend().await;
     }
+    Some(world)
 }
 
 /// Why a trial has ended.
@@ -195,20 +179,35 @@ impl Trial {
         if self.keeps_committing() { median(self.latencies().collect()) } else { None }
     }
 
-    /// Returns whether the median latency describes all sampled commands, including those that still wait.
-    pub(crate) fn has_even_latency(&self) -> bool {
-        let Some(median_us) = self.latency_us() else { return false };
-        let max_us = MAX_LATENCY_SPREAD * median_us;
-        let wait_us = self.world.clients().waiting_since().map_or(0, |since| self.world.now() - since);
-        wait_us <= max_us && self.latencies().all(|us| (median_us / MAX_LATENCY_SPREAD..=max_us).contains(&us))
-    }
-
     pub(crate) fn keeps_committing(&self) -> bool {
         match self.end {
             TrialEnd::Complete => true,
             TrialEnd::Silent => false,
             TrialEnd::OutOfEvents => self.first_commit_at.is_some() && self.latencies().next().is_some(),
         }
+    }
+
+    /// Returns the typical time in which the leader of this copy of `world`, or else any node, got answers from its
+    /// fastest quorum. Byzantine peers are left out, because their answers may not count.
+    pub(super) fn take_round_trip_us(&mut self, world: &World) -> Option<u64> {
+        let node_count = usize::from(world.scenario().nodes);
+        let link = |from: NodeId, to: NodeId| from.index() * node_count + to.index();
+        let mut delays = vec![Vec::new(); node_count * node_count];
+        for arrival in self.world.take_measurements() {
+            delays[link(arrival.from, arrival.to)].push(arrival.delay_us);
+        }
+        let medians: Vec<Option<u64>> = delays.into_iter().map(median).collect();
+        let to_quorum = |node: NodeId| {
+            let to_peer = |peer| Some(medians[link(node, peer)]? + medians[link(peer, node)]?);
+            let mut round_trips: Vec<u64> = world.honest(world.members()).iter().filter_map(to_peer).collect();
+            round_trips.sort_unstable();
+            // The node itself is one member of the quorum.
+            round_trips.get(world.quorum().checked_sub(2)?).copied()
+        };
+        let has_elected = self.world.leaderships().len() > world.leaderships().len();
+        let leader = if has_elected { None } else { newest_leader(&self.world) };
+        let nodes = leader.map_or(world.running(), |(_, leader)| NodeSet::of(leader));
+        median(nodes.iter().filter_map(to_quorum).collect())
     }
 
     /// Returns how long a client waited for the first commit.
@@ -218,7 +217,7 @@ impl Trial {
     }
 }
 
-pub(super) fn median(mut values: Vec<u64>) -> Option<u64> {
+fn median(mut values: Vec<u64>) -> Option<u64> {
     values.sort_unstable();
     values.get(values.len() / 2).copied()
 }

@@ -1,9 +1,9 @@
 //! Follows a run, and repeats the experiments only when its faults change or their result expires.
 
-use super::faults::Fault;
 use super::finding::Finding;
-use super::{MAX_UNEXPLAINED_US, Repair, Stall, failover_us, is_overdue, is_testable};
-use crate::diagnosis::{Diagnosis, unavailable_nodes};
+use super::{MAX_UNEXPLAINED_US, Stall, failover_us, is_overdue, is_testable};
+use crate::account::Change;
+use crate::diagnosis::unavailable_nodes;
 use crate::scenario::{Intervention, bounds};
 use crate::simulation::World;
 use std::pin::Pin;
@@ -99,21 +99,13 @@ impl StallWatch {
         self.job.is_some()
     }
 
-    /// Returns the repairs that the last experiments have found for `world`, without starting new ones.
-    pub fn known_repairs(&self, world: &World) -> &[Repair] {
-        match &self.known {
-            Some((origin, finding)) if origin.leads_to(world) && finding.is_notable(world) => &finding.repairs,
-            _ => &[],
-        }
-    }
-
     /// Works like [`Stall::of`]. While the watch is busy, returns only what is known so far.
-    pub fn stall(&mut self, world: &World, diagnosis: Option<&Diagnosis>) -> Option<Stall> {
+    pub fn stall(&mut self, world: &World) -> Option<Stall> {
         if !self.is_busy() {
             self.advance(world, &|| true);
         }
         let known = self.known.as_ref().filter(|(origin, _)| origin.leads_to(world));
-        Stall::explain(world, diagnosis, known.map(|(_, finding)| &**finding))
+        Stall::explain(world, known.map(|(_, finding)| &**finding))
     }
 }
 
@@ -122,7 +114,7 @@ fn is_suspicious(world: &World) -> bool {
     let is_mostly_late = world.network().lateness().is_some_and(|lateness| 2 * lateness.share_ppm >= bounds::MILLION);
     world.is_unstable()
         || is_mostly_late
-        || Fault::active(world).iter().any(|fault| *fault != Fault::Lateness)
+        || Change::removals(world).iter().any(|change| *change != Change::EndLateness)
         || is_overdue(world)
         || failover_us(world) > MAX_UNEXPLAINED_US
         || !world.timing_breaches().is_empty()

@@ -8,6 +8,7 @@ use super::World;
 use super::membership::Configuration;
 use crate::properties::{Assumption, Observation};
 use crate::scenario::Model;
+use crate::simulation::account::{Applied, EpochEvent};
 use crate::simulation::network::{Arrival, InFlight, Transmission};
 use crate::simulation::queue::Due;
 use crate::simulation::step_notes::SendDetails;
@@ -280,6 +281,7 @@ impl World {
         }
         if self.options.trace {
             self.trace.delivered(node, position, command.value.0);
+            self.account.record_delivery(Applied { event, at: self.now, node, index: position, command }, repeat);
             if is_first_at_index && is_replicated_log {
                 self.chosen.note_delivery(&*self.cluster, node, position, command);
             }
@@ -299,7 +301,13 @@ impl World {
             }
             Fact::StepsDown => self.nodes.end_leadership(node, self.now),
             Fact::Late => self.break_assumption(Assumption::WithinItsRound, "a message that came too late"),
-            Fact::Epoch { epoch } => self.progress.note_epoch(self.now, epoch),
+            Fact::Epoch { epoch } => {
+                self.progress.note_epoch(self.now, epoch);
+                if self.options.trace {
+                    self.account.record_epoch(EpochEvent { event: self.last_event(), node, epoch });
+                }
+            }
+            Fact::Truncates { .. } if self.options.trace => self.account.record_truncation(self.last_event()),
             Fact::Members { position, members } if position > self.configuration.position => {
                 self.configuration = Configuration { members, position };
                 // A new member must make progress from now on, not from the start of the run.

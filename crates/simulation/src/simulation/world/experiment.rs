@@ -6,18 +6,11 @@ use crate::scenario::{Action, Disk, Pattern, Scenario, Step, Stop, Verb};
 use crate::simulation::disks::Disks;
 use crate::simulation::script::{Attempt, Interventions, MessageFault};
 use crate::simulation::types::{Options, Stream};
-use consensus_protocols::protocol::{NodeId, SettingsError, TimerPurpose};
+use consensus_protocols::protocol::{NodeId, SettingsError};
 use std::sync::Arc;
 
-/// The maximum length of each list in [`Measurements`].
+/// The maximum length of the measured [`Arrival`]s.
 const MAX_SAMPLES: usize = 8000;
-
-/// The first arrivals and timeouts in a copy of a run.
-#[derive(Clone, Default)]
-pub(crate) struct Measurements {
-    pub arrivals: Vec<Arrival>,
-    pub expiries: Vec<Expiry>,
-}
 
 /// A message between two nodes that was sent after the last fault.
 #[derive(Clone, Copy)]
@@ -25,18 +18,6 @@ pub(crate) struct Arrival {
     pub from: NodeId,
     pub to: NodeId,
     pub delay_us: u64,
-    pub is_reply: bool,
-    pub is_rejection: bool,
-}
-
-/// A timer that has fired.
-#[derive(Clone, Copy)]
-pub(crate) struct Expiry {
-    pub node: NodeId,
-    pub timer: u8,
-    pub purpose: TimerPurpose,
-    /// The shortest and the longest duration that the node had asked for.
-    pub range_us: (u64, u64),
 }
 
 impl World {
@@ -99,11 +80,6 @@ impl World {
         self.progress.new_deliveries
     }
 
-    /// Returns when the highest epoch (term, ballot or view) began, in µs.
-    pub(crate) fn epoch_began_at(&self) -> u64 {
-        self.progress.epoch_at
-    }
-
     /// Returns the `drop` and `delay` steps that apply to future messages.
     pub(crate) fn message_rules(&self) -> impl Iterator<Item = MessageRule> {
         self.script.rules.iter().filter_map(|rule| match rule.fault {
@@ -118,8 +94,8 @@ impl World {
         self.intervene(action);
     }
 
-    pub(crate) fn remove_message_rule(&mut self, removed: MessageRule) {
-        self.script.rules.retain(|rule| rule.pattern != removed.pattern);
+    pub(crate) fn remove_message_rule(&mut self, pattern: Pattern) {
+        self.script.rules.retain(|rule| rule.pattern != pattern);
     }
 
     /// Makes messages timely. Unlike a `stabilize` step, this does not end their loss.
@@ -135,12 +111,6 @@ impl World {
 
     pub(crate) fn remove_loss(&mut self) {
         self.network.config.loss_ppm = 0;
-    }
-
-    /// Ends the loss without changing the random draws, so that the copy takes the same course as the original until
-    /// the original loses a packet.
-    pub(crate) fn suppress_loss(&mut self) {
-        self.network.suppresses_loss = true;
     }
 
     pub(crate) fn use_default_disks(&mut self) {
@@ -164,11 +134,11 @@ impl World {
     }
 
     pub(crate) fn start_measuring(&mut self) {
-        self.measurements = Some(Box::default());
+        self.measurements = Some(Vec::new());
     }
 
-    pub(crate) fn take_measurements(&mut self) -> Measurements {
-        *self.measurements.take().unwrap_or_default()
+    pub(crate) fn take_measurements(&mut self) -> Vec<Arrival> {
+        self.measurements.take().unwrap_or_default()
     }
 
     #[inline]
@@ -176,24 +146,8 @@ impl World {
         let Some(measurements) = &mut self.measurements else { return };
         let flight = &self.traffic[slot];
         let is_relevant = flight.from != flight.to && flight.sent_at > self.disturbances.changed_at;
-        if is_relevant && measurements.arrivals.len() < MAX_SAMPLES {
-            measurements.arrivals.push(Arrival {
-                from: flight.from,
-                to: flight.to,
-                delay_us: self.now - flight.sent_at,
-                is_reply: self.scenario.protocol.message_kinds()[usize::from(flight.kind)].reply,
-                is_rejection: !self.cluster.positive(slot),
-            });
-        }
-    }
-
-    #[inline]
-    pub(super) fn measure_expiry(&mut self, node: NodeId, timer: u8) {
-        let Some(measurements) = &mut self.measurements else { return };
-        if measurements.expiries.len() < MAX_SAMPLES {
-            let purpose = self.cluster.timer_purpose(node, timer);
-            let range_us = self.nodes[node].timers[usize::from(timer)].range;
-            measurements.expiries.push(Expiry { node, timer, purpose, range_us });
+        if is_relevant && measurements.len() < MAX_SAMPLES {
+            measurements.push(Arrival { from: flight.from, to: flight.to, delay_us: self.now - flight.sent_at });
         }
     }
 }

@@ -65,6 +65,7 @@ impl World {
             withholding: Default::default(),
             suspension: None,
             trace: Default::default(),
+            account: Default::default(),
             notes: Default::default(),
             chosen: Default::default(),
             monitor,

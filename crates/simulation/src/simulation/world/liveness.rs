@@ -106,7 +106,7 @@ impl World {
     }
 
     /// Returns the nodes that are up and not paused.
-    pub(crate) fn running(&self) -> NodeSet {
+    pub fn running(&self) -> NodeSet {
         self.nodes.running()
     }
 

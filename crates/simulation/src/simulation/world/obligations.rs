@@ -17,15 +17,6 @@ const STEPS_PER_COMMAND: u64 = 4;
 /// rather than a stall.
 const UNLUCKY_ROUNDS_FACTOR: u64 = 16;
 
-/// Something that a liveness property waits for.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Obligation {
-    /// The time at which the wait began or a new command was last delivered, whichever is later, in µs.
-    pub since: u64,
-    /// What has not happened, as a clause.
-    pub what: String,
-}
-
 impl World {
     /// Returns the current inputs of the liveness check. `stalled_why` is the diagnosed cause of a stall, if any.
     pub(super) fn conditions<'a>(&self, stalled_why: Option<&'a str>) -> Conditions<'a> {
@@ -86,17 +77,13 @@ impl World {
         self.conditions(None).promised
     }
 
-    /// Returns the oldest pending obligation of the running, connected nodes. If `everywhere` is set, considers all
-    /// nodes that are up.
-    pub(crate) fn obligation(&self, everywhere: bool) -> Option<Obligation> {
+    /// Returns since when the running, connected nodes have had pending work without a new delivery, in µs. If
+    /// `everywhere` is set, considers all nodes that are up.
+    pub(crate) fn pending_since(&self, everywhere: bool) -> Option<u64> {
         let conditions = self.conditions(None);
         let conditions = if everywhere { self.for_all_up_members(conditions) } else { conditions };
-        let monitor = self.evaluated_monitor(&conditions);
-        let (since, what) = monitor.longest_pending()?;
-        Some(Obligation {
-            since: since.max(self.progress.advanced_at),
-            what: self.with_display_names(|words| what.render(words)),
-        })
+        let (since, _) = self.evaluated_monitor(&conditions).longest_pending()?;
+        Some(since.max(self.progress.advanced_at))
     }
 
     /// Returns the time within which the protocol must make progress under good conditions, in µs. It grows with the

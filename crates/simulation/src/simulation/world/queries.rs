@@ -3,6 +3,7 @@
 use super::World;
 use crate::properties::{AssumptionLedger, Conditions, Moment, Monitor, Name, Property, Status, Words};
 use crate::scenario::Scenario;
+use crate::simulation::account::Account;
 use crate::simulation::application::{Application, FIRST_ONE_SHOT};
 use crate::simulation::clients::Clients;
 use crate::simulation::network::{InFlight, Network};
@@ -192,6 +193,16 @@ impl World {
         &self.trace
     }
 
+    /// Returns what has happened so far.
+    pub fn account(&self) -> &Account {
+        &self.account
+    }
+
+    /// Returns the members that are running and not recovering.
+    pub fn voters(&self) -> NodeSet {
+        self.running().intersection(self.members()).intersection(self.recovered())
+    }
+
     /// Returns the table that maps value ids to their text or operation.
     pub fn values(&self) -> &Values {
         &self.values
@@ -256,10 +267,6 @@ impl World {
     /// Returns the members according to the last committed membership change; all nodes if the membership is fixed.
     pub fn members(&self) -> NodeSet {
         self.configuration.members
-    }
-
-    pub(crate) fn checks_properties(&self) -> bool {
-        self.options.properties
     }
 
     /// Returns whether `node` is paused.

@@ -69,11 +69,6 @@ impl World {
         self.nodes[node].timers.get(usize::from(timer)).is_some_and(|state| state.is_armed)
     }
 
-    /// Returns the range with which a timer was last armed, or `None` if it never was.
-    pub(crate) fn last_timer_range_us(&self, node: NodeId, timer: u8) -> Option<(u64, u64)> {
-        Some(self.nodes[node].timers[usize::from(timer)].range).filter(|(_, max)| *max > 0)
-    }
-
     /// Returns the longest time that any timer could have run for when it was last armed.
     pub(super) fn longest_timer_us(&self) -> u64 {
         let timers = NodeId::all(self.nodes.len()).flat_map(|node| &self.nodes[node].timers);
@@ -125,7 +120,6 @@ impl World {
 
     /// Fires a timer of a running node.
     pub(super) fn fire(&mut self, node: NodeId, timer: u8) {
-        self.measure_expiry(node, timer);
         let timer_state = &mut self.nodes[node].timers[usize::from(timer)];
         debug_assert!(timer_state.is_armed);
         timer_state.is_armed = false;

@@ -9,7 +9,6 @@ mod narration;
 mod words;
 
 use super::{ProtocolView, neutral};
-use crate::claims::OrderClaim;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "ben-or-log",
@@ -30,10 +29,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     work: batches::of,
     all_to_all: &["Batch", "Echo", "Union", "Votes", "Proposals", "Decided"],
     batch_message: Some("Batch"),
-    claims: |world| {
-        // Progress does not depend on any timing assumption.
-        let is_live = true;
-        OrderClaim::of_log(world, OrderClaim::Voting, is_live)
-    },
     ..neutral::VIEW
 };

@@ -48,7 +48,7 @@ pub struct Counterexample {
     /// The sender of the second message or, if the messages are concurrent, any node.
     pub reference: NodeId,
     /// The node that has delivered the second message first.
-    pub(crate) node: NodeId,
+    pub node: NodeId,
     /// The indexes of both messages at both nodes.
     pub deliveries: [(NodeId, u64); 4],
 }
@@ -88,16 +88,6 @@ impl Counterexample {
             }
         }
         best
-    }
-
-    pub(crate) fn sentence(&self) -> String {
-        let Counterexample { messages: [first, second], reference, node, .. } = self;
-        let reason = match self.order {
-            Order::Fifo => format!("although {reference} sent “{first}” first"),
-            Order::Causal => format!("although {reference} had “{first}” when it sent “{second}”"),
-            Order::Total => format!("and {reference} the other way round"),
-        };
-        format!("No {} order: {node} delivered “{second}” before “{first}”, {reason}.", self.order.name())
     }
 }
 

@@ -10,7 +10,6 @@ use super::facts::{FieldKind, Sent, Speech, Subject, state_of};
 use super::logs::EntryStyle;
 use super::work::{Chip, OpenWork, Tally, Work};
 use super::{ProtocolView, neutral};
-use crate::claims::OrderClaim;
 use crate::colour::Names;
 use consensus_protocols::protocol::{Command, Datum, NodeId, NodeRole};
 use consensus_protocols::protocols::floodset_log::{self, FloodSetLog};
@@ -33,8 +32,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ],
     work: |world, viewer| Some(OpenWork::with_chips(world, viewer, TITLE, [FIGURE_LEGEND, PAGE_LEGEND], node_progress)),
     all_to_all: &["Flood"],
-    claims,
-    fork: Some(OrderClaim::UnequalSets),
     ..neutral::VIEW
 };
 
@@ -43,15 +40,6 @@ const FIGURE_LEGEND: &str = "After the line come the commands that each node flo
                              when the last round ends. A command marked “next” waits for the next round 1.";
 const PAGE_LEGEND: &str = "Each node floods the commands after the line, and appends them after the last round. Each \
                            box stands for a node, and fills when its set arrives.";
-
-/// Returns the statements that the page may make about how the log grows in this run.
-fn claims(world: &World) -> Vec<OrderClaim> {
-    let assumptions_hold =
-        world.ledger().is_clean() && world.network().is_fully_connected() && world.lapses(world.now()).is_empty();
-    let is_live = assumptions_hold && !world.has_unbounded_adversary();
-    let rounds_per_epoch = world.tolerated_faults().unwrap_or(0) + 1;
-    OrderClaim::of_log(world, OrderClaim::Flooding(rounds_per_epoch), is_live)
-}
 
 /// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 fn message(sent: &Sent<'_>) -> Option<Speech> {

@@ -9,9 +9,6 @@ mod queue;
 mod words;
 
 use super::{ProtocolView, neutral};
-use crate::claims::{OrderClaim, order};
-use crate::state::run;
-use consensus_simulation::simulation::World;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "lamport",
@@ -32,20 +29,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ],
     work: queue::of,
     all_to_all: &["Ack"],
-    claims,
     ..neutral::VIEW
 };
-
-/// Returns the statements that the page may make about this run: why delivery is blocked, or else how it is ordered.
-fn claims(world: &World) -> Vec<OrderClaim> {
-    let absent = order::stopped_nodes(world);
-    let nodes = run::nodes(world);
-    let mut links = nodes.clone().flat_map(|to| nodes.clone().map(move |from| (from, to)));
-    if !absent.is_empty() {
-        vec![OrderClaim::StopsWithout(absent), OrderClaim::WaitsForAll]
-    } else if let Some((from, to)) = links.find(|(from, to)| world.network().blocked(*from, *to)) {
-        vec![OrderClaim::Unheard { from, to }, OrderClaim::WaitsForAll]
-    } else {
-        vec![OrderClaim::Timestamps]
-    }
-}

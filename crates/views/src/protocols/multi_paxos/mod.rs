@@ -7,7 +7,6 @@ mod narration;
 mod words;
 
 use super::{ProtocolView, neutral};
-use crate::claims::log::Election;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "multi-paxos",
@@ -16,7 +15,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     field: words::field,
     variable: words::variable,
     election: "begins a new ballot",
-    election_rule: |_| Some(Election::Promises),
     decides_by_position: true,
     label: narration::label,
     narration: narration::NARRATION,

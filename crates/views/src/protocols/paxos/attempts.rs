@@ -37,6 +37,8 @@ pub struct Acceptor {
     /// Whether it cannot accept any more, because it has promised a higher ballot. It is `false` if the Accept is lost,
     /// since then the promise is not why it has not accepted.
     pub too_late: bool,
+    /// Whether each Accept to it has been lost.
+    pub missed_accept: bool,
     /// Whether it has decided the value of this ballot.
     pub knows: bool,
     /// Set if the acceptor is in the quorum that chose the value, which is drawn with a frame. The flags say whether
@@ -131,17 +133,6 @@ pub struct Attempts {
 
 /// The number of log columns that a ballot needs for its promises beside its acceptances.
 pub const COLUMNS_PER_BALLOT: u64 = 4;
-
-/// Returns whether the Accept of a ballot has never reached a node, which by now takes part in a higher ballot.
-pub fn has_missed_accept(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> bool {
-    let acceptor = &attempt.acceptors[node.index()];
-    let mut higher = attempts.shown().filter(|other| other.ballot > attempt.ballot);
-    let takes_part = |other: &Attempt| {
-        let later = &other.acceptors[node.index()];
-        later.promised || later.accepted.is_some()
-    };
-    attempt.proposes.is_some() && acceptor.accepted.is_none() && !acceptor.too_late && higher.any(takes_part)
-}
 
 /// Returns whether an acceptor's decision is shown in this ballot's column. A decision appears under the ballots
 /// that chose the value. If a deliberately broken variant decides an unchosen value, it appears under those that

@@ -3,7 +3,7 @@
 //! The page shows these descriptions when the user inspects a message or a node. The labels of the protocol's
 //! visualisation are here too.
 
-use super::attempts::{Acceptor, Attempt, Attempts, has_missed_accept, shows_decision};
+use super::attempts::{Acceptor, Attempt, Attempts, shows_decision};
 use crate::english::{count, nodes, number, quoted, upper};
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
@@ -144,9 +144,9 @@ pub fn outcome(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
     }
     let mut description = format!("{accepted}; a quorum is {}.", number(attempts.need));
     let acceptors = NodeId::all(attempt.acceptors.len());
-    let missed: NodeSet = acceptors.filter(|node| has_missed_accept(*node, attempt, attempts)).collect();
+    let missed: NodeSet = acceptors.filter(|node| attempt.acceptors[node.index()].missed_accept).collect();
     if !missed.is_empty() {
-        description += &format!(" The Accept never reached {}.", nodes(missed));
+        description += &format!(" The Accept has not reached {}.", nodes(missed));
     }
     if deciders > 0 {
         description += &format!(" {decided}");

@@ -9,7 +9,6 @@ mod votes;
 
 use super::facts::{FieldKind, Sent, Speech, Subject};
 use super::{ProtocolView, neutral};
-use crate::claims::log::Election;
 use consensus_protocols::protocol::{Datum, NodeRole};
 use consensus_protocols::protocols::pbft::{Message, Pbft};
 
@@ -20,7 +19,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     field,
     variable,
     election: "starts a view change",
-    election_rule: |_| Some(Election::Turns),
     label: narration::label,
     narration: narration::NARRATION,
     succession: "The next node in line leads, and all nodes vote twice on each command.",

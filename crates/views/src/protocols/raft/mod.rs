@@ -7,8 +7,6 @@ mod narration;
 mod words;
 
 use super::{ProtocolView, neutral};
-use crate::claims::log::Election;
-use consensus_protocols::protocol::SettingValue;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "raft",
@@ -16,10 +14,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     message: words::message,
     field: words::field,
     variable: words::variable,
-    election_rule: |scenario| {
-        let pre_vote = !scenario.settings.contains(&("pre_vote", SettingValue::Flag(false)));
-        Some(Election::Votes { pre_vote })
-    },
     label: narration::label,
     votes: &["RequestVoteResponse", "PreVoteResponse"],
     narration: narration::NARRATION,

@@ -7,7 +7,6 @@ mod narration;
 mod words;
 
 use super::{ProtocolView, neutral};
-use crate::claims::log::Election;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "vr",
@@ -17,7 +16,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     field: words::field,
     variable: words::variable,
     election: "starts a view change",
-    election_rule: |_| Some(Election::Turns),
     narration: narration::NARRATION,
     succession: "The next node in line leads.",
     // One-word display names for the variables whose names contain spaces.

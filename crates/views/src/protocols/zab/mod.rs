@@ -7,7 +7,6 @@ mod narration;
 mod words;
 
 use super::{ProtocolView, neutral};
-use crate::claims::log::Election;
 
 pub(super) const VIEW: ProtocolView = ProtocolView {
     id: "zab",
@@ -19,7 +18,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     has_zxids: true,
     field: words::field,
     variable: words::variable,
-    election_rule: |_| Some(Election::NewestHistory),
     narration: narration::NARRATION,
     succession: "The node with the newest history in a quorum leads, and its followers copy that history.",
     // One-word display names for the variables whose names contain spaces.

@@ -2,8 +2,8 @@
 
 use super::AXIS_Y;
 use consensus_presentation::timeline::curve::{Disruption, Mark, MarkKind};
-use consensus_presentation::timeline::outages::Outage;
 use consensus_presentation::timeline::words;
+use consensus_simulation::account::Outage;
 use consensus_views::geometry::px;
 use std::ops::Range;
 use yew::prelude::*;
@@ -69,8 +69,8 @@ impl LabelRow {
             let mut others = outages.iter().filter(|other| **other != outage);
             others.any(|other| axis.x(other.from) < left + axis.text_width(text) && left < axis.x(other.to))
         };
-        let [full, short, bare] = &outage.labels();
-        let last_labels = [outage.last_label(), outage.short_last_label()];
+        let [full, short, bare] = &words::outage_labels(outage);
+        let last_labels = words::last_outage_labels(outage);
         let [last, short_last] = &last_labels;
         let is_newest = outages.first() == Some(&outage);
         let texts = match (is_newest, is_in_outage) {
@@ -129,8 +129,6 @@ pub(super) struct AnnotationsProps {
     pub is_detailed: bool,
     /// Whether the current time lies in an outage.
     pub is_in_outage: bool,
-    /// Whether the run has stalled again since the last outage, and that stall has a label of its own.
-    pub has_newer_stall: bool,
 }
 
 /// Draws the scale, the outages and the event markers, with as many labels as fit. The GST and the outages are labelled
@@ -152,10 +150,10 @@ pub(super) fn Annotations(props: &AnnotationsProps) -> Html {
     }
     for outage in outages {
         let [left, right] = [outage.from, outage.to].map(|time| axis.x(time));
-        let is_labelled = is_detailed || (outages.first() == Some(outage) && !props.has_newer_stall);
+        let is_labelled = is_detailed || outages.first() == Some(outage);
         let label = if is_labelled { labels.add_outage(*outage, outages, is_in_outage) } else { None };
         elements.push(html! {
-            <g data-description={outage.description()}>
+            <g data-description={words::outage_description(*outage)}>
                 <rect class="target" x={px(left - TARGET_MARGIN)} y={px(AXIS_Y)}
                     width={px(right - left + 2.0 * TARGET_MARGIN)} height={px(LABELS_Y - AXIS_Y)} />
                 <path class="outage" d={format!("M{left:.1} {AXIS_Y}v6H{right:.1}v-6")} />

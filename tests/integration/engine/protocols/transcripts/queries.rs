@@ -23,7 +23,7 @@ pub(super) fn query(session: &Session, command: &str, arguments: &[&str]) -> Opt
         "leaders" => leaders(world),
         "flights" => in_flight(world),
         "properties" => properties(session),
-        "stalled" => session.diagnosis().map_or("no\n".to_owned(), |stalled| stalled.why + "\n"),
+        "stalled" => session.diagnosis().map_or("no\n".to_owned(), |stalled| stalled.why(session.world()) + "\n"),
         _ => return None,
     })
 }

@@ -8,7 +8,6 @@ use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Model, Scenario, Verb, library};
 use consensus_simulation::simulation::{EventKind, Random, World};
-use consensus_views::claims::{Claim, NetworkClaim};
 use consensus_views::network::{Outlook, Timing, cuts, words};
 use consensus_views::setup;
 use test_support::cases::{Case, cases};
@@ -41,11 +40,6 @@ fn check(moment: &Moment<'_>) -> Checked {
     ensure!(view.story.gst == gst, "the timeline has GST at {:?}, and the header {timing:?}", view.story.gst);
     let safe = matches!(Outlook::of(world, timing), Some(Outlook::Safe | Outlook::SafeWithoutProgress));
     ensure!(!safe || world.scenario().protocol.id != "floodset" && view.broken.is_none(), "it is not safe");
-    for claim in view.headline.summary.claims() {
-        if let Claim::Network(claim @ (NetworkClaim::Bounded { .. } | NetworkClaim::Stabilized { .. })) = claim {
-            network::check(claim, moment).map_err(|why| format!("{claim:?}: {why}"))?;
-        }
-    }
     Ok(())
 }
 
@@ -186,7 +180,7 @@ fn a_crash_and_a_delay_within_the_bound_leave_the_network_synchronous() {
 #[test]
 fn a_cut_after_gst_moves_gst_to_its_end() {
     let mut session = raft(Model::PartiallySynchronous, 4_400_000);
-    assert_eq!(assert_says(&mut session, &["GST has come"], &[]).story.gst, Some(3_200_000));
+    assert_eq!(view(&mut session).story.gst, Some(3_200_000));
     let before = session.world().events();
     assert!(session.perform(cuts::cut_off(session.world(), NodeId(4))));
     let said = words::timing(Timing::of(session.world(), 0)).unwrap();
@@ -227,7 +221,7 @@ fn an_election_is_not_interrupted_by_the_offer_of_an_unstable_network() {
     let mut session = Session::try_new(setup::opening()).unwrap();
     session.advance(setup::OPENING_US);
     let offered = |session: &mut Session| {
-        view(session).headline.summary.suggestions.iter().any(|suggestion| suggestion.disturbs_network())
+        view(session).headline.suggestions.iter().any(|suggestion| suggestion.disturbs_network())
     };
     assert!(offered(&mut session));
     assert!(session.perform(Verb::Crash { node: NodeId(2) }));

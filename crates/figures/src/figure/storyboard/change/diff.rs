@@ -3,11 +3,13 @@
 //! *Epoch* means a term, ballot or view. A snapshot's [`Picture`] tells the protocol families apart: logs (`Lists`),
 //! Paxos (`Attempts`), broadcasts (`Orders`), FloodSet (`Knowledge`) and Ben-Or (`Votes`).
 
-use super::{Change, IndexedEntry, MAX_GROUPS, MAX_NAMED_VALUES, elections, group_by_holders, values};
+use super::{Change, IndexedEntry, MAX_GROUPS, MAX_NAMED_VALUES, group_by_holders, values};
 use crate::figure::storyboard::snapshot::{DECISION, Entry, Snapshot};
 use crate::figure::storyboard::turning_points;
+use consensus_protocols::protocol::LeaderModel;
 use consensus_protocols::protocol::{Effect, LivenessCondition, NodeId, NodeSet};
-use consensus_simulation::simulation::{EventKind, MessageStatus, MilestoneKind, World};
+use consensus_simulation::account::{Account, EpochEvent, FailedElection};
+use consensus_simulation::simulation::{EventKind, MessageStatus, World};
 use consensus_simulation::sorting::CompactSort;
 use consensus_views::protocols::ben_or::votes::Reason;
 use consensus_views::protocols::paxos::attempts::{Attempt, Attempts};
@@ -19,8 +21,9 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// Returns the changes between two consecutive snapshots.
-pub(super) fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+/// Returns the changes between two consecutive snapshots. `account` is that of the whole run, because an epoch can
+/// still get its leader after the next one has begun.
+pub(super) fn between(before: &Snapshot, after: &Snapshot, account: &Account) -> Vec<Change> {
     let world = &after.world;
     let events = before.world.events()..world.events();
     let mut changes = Vec::new();
@@ -34,8 +37,7 @@ pub(super) fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     // A snapshot is taken just before a message fault, so these faults come first.
     let message_faults = turning_points::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
     changes.extend(message_faults.map(|(_, event)| Change::Faults(vec![event])));
-    let MilestoneChanges { faults_and_elections, crashed, violation } = milestone_changes(before, after, has_leaders);
-    changes.extend(faults_and_elections);
+    changes.extend(faults_and_elections(before, after, account, has_leaders));
     changes.extend(last_messages(before, after));
 
     // For a log, requests are not reported, because their commits are.
@@ -43,8 +45,13 @@ pub(super) fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
         changes.extend(user_requests(world, &events));
     }
     if has_leaders {
-        let is_deposed = |node: &NodeId| before.world.leadership(*node).is_some() && world.leadership(*node).is_none();
-        let deposed: NodeSet = world.up().difference(crashed).iter().filter(is_deposed).collect();
+        let victories = account.victories().iter().filter(|victory| events.contains(&victory.event));
+        let has_led = |node: &NodeId| before.world.leadership(*node).is_some();
+        let leaders: NodeSet = run::nodes(world).filter(has_led).chain(victories.map(|victory| victory.node)).collect();
+        let faults = account.faults().filter(|(event, fault)| events.contains(event) && fault.kind == EventKind::Crash);
+        let crashed: NodeSet = faults.map(|(_, fault)| fault.node).collect();
+        let deposed: NodeSet =
+            leaders.difference(crashed).iter().filter(|node| world.leadership(*node).is_none()).collect();
         if !deposed.is_empty() {
             changes.push(Change::StepDown(deposed));
         }
@@ -52,60 +59,43 @@ pub(super) fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
 
     changes.extend(protocol_progress(before, after));
     changes.extend(decisions(before, after));
-    changes.extend(violation);
+    let violation = account.violation().filter(|(event, _)| events.contains(event));
+    changes.extend(violation.map(|(_, property)| Change::Violated(property)));
     changes
 }
 
-/// What the trace's milestones report between two snapshots.
-struct MilestoneChanges {
-    faults_and_elections: Vec<Change>,
-    crashed: NodeSet,
-    /// The first violation, which is reported after all other changes.
-    violation: Option<Change>,
-}
-
-fn milestone_changes(before: &Snapshot, after: &Snapshot, has_leaders: bool) -> MilestoneChanges {
+/// Returns the faults, the failed elections and the new leaders between two snapshots, in their order.
+fn faults_and_elections(before: &Snapshot, after: &Snapshot, account: &Account, has_leaders: bool) -> Vec<Change> {
     let world = &after.world;
     let events = before.world.events()..world.events();
     let changes_links =
         |kind| matches!(kind, EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join);
-    let last_link_change = run::faults(world).rfind(|(_, fault)| changes_links(fault.kind)).map(|(event, _)| event);
-    let mut milestones =
-        Vec::from_iter(world.trace().milestones.iter().filter(|milestone| events.contains(&milestone.event)));
-    // The trace records a restart after the actions of the restarted node, so sort faults first within an event.
-    milestones.compact_sort_by_key(|milestone| (milestone.event, milestone.kind != MilestoneKind::Fault));
+    let last_link_change = world.account().faults().rfind(|(_, fault)| changes_links(fault.kind));
 
     let mut changes = Vec::new();
-    let mut crashed = NodeSet::default();
-    let mut violation = None;
-    let failures = if has_leaders { elections::failed(before, after) } else { Vec::new() };
-    let mut failures = failures.into_iter().peekable();
-    for milestone in milestones {
-        while let Some((_, failure)) = failures.next_if(|(event, _)| *event <= milestone.event) {
-            changes.push(failure);
+    for (event, fault) in
+        account.faults().filter(|(event, fault)| events.contains(event) && turning_points::is_shown(fault))
+    {
+        // The snapshot shows a partition's sides only if no link has changed since.
+        let shows_sides = fault.kind == EventKind::Partition && last_link_change == Some((event, fault));
+        changes
+            .push((event, if shows_sides { Change::Partitioned(after.sides()) } else { Change::Faults(vec![fault]) }));
+    }
+    if has_leaders {
+        let takes_turns = world.scenario().protocol.model().leadership == LeaderModel::Rotating;
+        for FailedElection { epoch, superseded_in } in account.failed_elections(events.clone()) {
+            let primary = NodeId((epoch % u64::from(world.scenario().nodes)) as u8);
+            let is_skipped = takes_turns && !before.world.up().contains(primary) && !world.up().contains(primary);
+            let change = if is_skipped { Change::Skipped { epoch, primary } } else { Change::NoWinner(vec![epoch]) };
+            changes.push((superseded_in, change));
         }
-        let event = world.trace().events[milestone.event as usize];
-        match milestone.kind {
-            // The snapshot shows a partition's sides only if no link has changed since.
-            MilestoneKind::Fault if event.kind == EventKind::Partition && last_link_change == Some(milestone.event) => {
-                changes.push(Change::Partitioned(after.sides()));
-            }
-            MilestoneKind::Fault if turning_points::is_shown(&event) => {
-                if matches!(event.kind, EventKind::Crash | EventKind::Wipe) {
-                    crashed.insert(event.node);
-                }
-                changes.push(Change::Faults(vec![event]));
-            }
-            MilestoneKind::Elected { epoch } if has_leaders => {
-                changes.push(Change::Leads { node: milestone.node, epoch });
-                changes.extend(reproposals(before, after, milestone.node, epoch));
-            }
-            MilestoneKind::Violated { property } if violation.is_none() => violation = Some(Change::Violated(property)),
-            _ => {}
+        for &EpochEvent { event, node, epoch } in account.victories().iter().filter(|won| events.contains(&won.event)) {
+            changes.push((event, Change::Leads { node, epoch }));
+            changes.extend(reproposals(before, after, node, epoch).map(|change| (event, change)));
         }
     }
-    changes.extend(failures.map(|(_, failure)| failure));
-    MilestoneChanges { faults_and_elections: changes, crashed, violation }
+    changes.compact_sort_by_key(|(event, _)| *event);
+    changes.into_iter().map(|(_, change)| change).collect()
 }
 
 fn user_requests(world: &World, events: &Range<u32>) -> Vec<Change> {

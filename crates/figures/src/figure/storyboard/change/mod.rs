@@ -5,11 +5,11 @@
 //! An entry is *chosen* once it meets the protocol's commit condition, and *committed* once some node knows that.
 
 mod diff;
-mod elections;
 mod pending;
 
 use super::snapshot::{DECISION, Snapshot};
 use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_simulation::account::Account;
 use consensus_simulation::simulation::{Event, World};
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::violation::BrokenGuarantee;
@@ -40,9 +40,9 @@ pub enum Change {
     Leads { node: NodeId, epoch: u64 },
     /// The nodes have led, have had no fault since, and no longer lead.
     StepDown(NodeSet),
-    /// Each of these epochs had a candidate when the next one began, and never gets a leader.
+    /// Each of these epochs has been superseded, and never gets a leader.
     NoWinner(Vec<u64>),
-    /// It was the turn of `primary` in this epoch, and that node was down when the next one began.
+    /// It was the turn of `primary` in this epoch, and that node is down.
     Skipped { epoch: u64, primary: NodeId },
     /// The node has just crashed. Messages that it had sent still arrive at the `reached` nodes. For each `missed`
     /// node, one is lost or was never sent.
@@ -95,15 +95,8 @@ pub enum Change {
 /// Returns the changes from the first snapshot to the last in order, followed by what is still pending. `is_last_panel`
 /// says that no panel follows, and `end` is the final state of the run.
 pub(crate) fn along(snapshots: &[Snapshot], is_last_panel: bool, end: &World) -> Vec<Change> {
-    // An epoch can still get its leader after another node has begun the next one.
-    let is_won = |epoch: &u64| end.leaderships().iter().any(|leadership| leadership.epoch == *epoch);
-    let is_still_true = |change: &Change| match change {
-        Change::NoWinner(epochs) => !epochs.iter().any(is_won),
-        Change::Skipped { epoch, .. } => !is_won(epoch),
-        _ => true,
-    };
     let mut changes = Vec::new();
-    for change in in_order(snapshots).into_iter().filter(is_still_true) {
+    for change in in_order(snapshots, end.account()) {
         push_or_merge(&mut changes, change);
     }
     if let [first, .., last] = snapshots {
@@ -140,13 +133,13 @@ fn push_or_merge(changes: &mut Vec<Change>, change: Change) {
 ///
 /// The text for a violation names the nodes that disagree in the last snapshot. A violation is therefore deferred until
 /// that disagreement arises, which can be after the first violation.
-fn in_order(snapshots: &[Snapshot]) -> Vec<Change> {
+fn in_order(snapshots: &[Snapshot], account: &Account) -> Vec<Change> {
     let last = snapshots.last().filter(|last| last.picture == Picture::Lists);
     let disagreement =
         last.and_then(|last| BrokenGuarantee::of(&last.world)).filter(|broken| broken.disagreement.is_some());
     let (mut changes, mut violations) = (Vec::new(), Vec::new());
     for pair in snapshots.windows(2) {
-        for change in diff::between(&pair[0], &pair[1]) {
+        for change in diff::between(&pair[0], &pair[1], account) {
             let list = if matches!(change, Change::Violated(_)) { &mut violations } else { &mut changes };
             list.push(change);
         }

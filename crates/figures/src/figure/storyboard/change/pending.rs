@@ -39,7 +39,7 @@ pub(crate) fn at_end(previous: &Snapshot, current: &Snapshot, is_last_panel: boo
         Picture::Orders(_) => {
             let is_old = |entry: &Entry| previous.entries().any(|(.., old)| old.name == entry.name);
             let holds_back = |node| Some(Change::HoldsBack(node, held_back::note(&current.world, node)?));
-            let held_back = run::running(&current.world).iter().find_map(holds_back);
+            let held_back = current.world.running().iter().find_map(holds_back);
             let mut changes = missing_deliveries(current, |entry| is_notable(entry) || is_old(entry));
             changes.extend(held_back);
             changes.extend(undelivered(current));
@@ -104,7 +104,7 @@ fn stale(current: &Snapshot) -> Option<Change> {
 /// Returns the `wanted` messages that some node has delivered and a running one has not, the largest groups first.
 fn missing_deliveries(current: &Snapshot, wanted: impl Fn(&Entry) -> bool) -> Vec<Change> {
     let delivered: Vec<_> = run::nodes(&current.world).map(|node| values(current, node)).collect();
-    let running = run::running(&current.world);
+    let running = current.world.running();
     let lacking = current.entries().filter(|(.., entry)| wanted(entry)).flat_map(|(.., entry)| {
         let nodes = running.iter().filter(|node| !delivered[node.index()].contains(&entry.name));
         nodes.map(|node| (entry.name.clone(), node))

@@ -12,7 +12,6 @@ use crate::figure::storyboard::snapshot::Snapshot;
 use consensus_protocols::protocol::NodeSet;
 use consensus_simulation::report::describe;
 use consensus_simulation::simulation::{Event, EventKind, World};
-use consensus_views::claims::log::Election;
 use consensus_views::english::{self, are, count, have, joined, number};
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::origin::{has_chosen_step, keeps_chosen_entries};
@@ -234,7 +233,7 @@ fn uncommitted_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot:
     let durably = if holders.iter().any(|node| world.writing(node)) { "durably " } else { "" };
     let reason = if protocol.tolerates_byzantine_faults() {
         format!("too few replicas are {durably}prepared")
-    } else if matches!(snapshot.election(), Some(Election::Votes { .. })) {
+    } else if protocol.model().restricts_elections {
         format!("no majority has {durably}stored {them} in {their} own {epoch}")
     } else {
         format!("no quorum has {durably}accepted {them} in one {epoch}")

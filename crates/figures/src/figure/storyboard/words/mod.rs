@@ -63,7 +63,7 @@ fn settled_at(world: &World) -> u64 {
         return world.now();
     }
     let deliveries = run::nodes(world).filter_map(|node| Some(world.application(node).delivered.last()?.event));
-    let last = deliveries.chain(run::faults(world).map(|(event, _)| event)).max();
+    let last = deliveries.chain(world.account().faults().map(|(event, _)| event)).max();
     last.and_then(|event| world.trace().events.get(event as usize)).map_or(world.now(), |event| event.at)
 }
 

@@ -4,12 +4,12 @@
 use super::letter;
 use super::names::quoted;
 use crate::figure::storyboard::{Snapshot, Storyboard};
+use consensus_simulation::account::open_outage;
+use consensus_simulation::diagnosis::stall::Stall;
 use consensus_simulation::properties::{Name, Property, Status};
-use consensus_views::claims::verdict::breach;
-use consensus_views::english::{self, joined, lower};
+use consensus_views::english::{self, joined};
 use consensus_views::protocols::broadcast;
 use consensus_views::protocols::picture::Picture;
-use consensus_views::state::names::name_commands;
 use consensus_views::state::violation::BrokenGuarantee;
 use indexmap::IndexSet;
 
@@ -17,7 +17,11 @@ use indexmap::IndexSet;
 pub(crate) fn notes(storyboard: &Storyboard) -> Vec<String> {
     let snapshots = || storyboard.panels.iter().map(|panel| &panel.snapshot);
     let Some(last) = snapshots().next_back() else { return Vec::new() };
-    let stall = snapshots().enumerate().rev().find_map(|(index, snapshot)| stall_note(index, snapshot));
+    let stall = snapshots()
+        .enumerate()
+        .rev()
+        .find_map(|(index, snapshot)| Some(stall_note(index, snapshot, snapshot.stall.as_ref()?)));
+    let stall = stall.or_else(|| outage_note(snapshots().count() - 1, last));
     let violation = snapshots().rev().find_map(violation_note);
     [violation, byzantine_note(last), broadcast_note(last), unaccepted_note(last), stall]
         .into_iter()
@@ -31,7 +35,7 @@ fn violation_note(Snapshot { world, .. }: &Snapshot) -> Option<String> {
         _ if world.too_many_byzantine().is_some() => {
             " The protocol does not tolerate this many Byzantine nodes.".to_owned()
         }
-        Some(assumption) => format!(" The run is outside the protocol’s model: {}.", breach(assumption)),
+        Some(assumption) => format!(" The run is outside the protocol’s model: {}.", assumption.breach()),
         None => String::new(),
     };
     Some(format!("{} is violated: {}.{caveat}", broken.name, broken.why.trim_end_matches('.')))
@@ -113,7 +117,12 @@ fn unaccepted_note(snapshot: &Snapshot) -> Option<String> {
     (!sentences.is_empty()).then(|| Vec::from_iter(sentences).join(" "))
 }
 
-fn stall_note(panel_index: usize, snapshot: &Snapshot) -> Option<String> {
-    let reason = name_commands(&snapshot.stall.as_ref()?.why, &snapshot.world);
-    Some(format!("The stall in {}: {}.", letter(panel_index), lower(reason.trim_end_matches('.'))))
+fn stall_note(panel_index: usize, snapshot: &Snapshot, stall: &Stall) -> String {
+    format!("In {}: {}", letter(panel_index), stall.diagnosis.why(&snapshot.world))
+}
+
+/// Explains an outage that is still too short for a report.
+fn outage_note(panel_index: usize, snapshot: &Snapshot) -> Option<String> {
+    open_outage(&snapshot.world, snapshot.world.now())?;
+    Some(stall_note(panel_index, snapshot, &Stall::of(&snapshot.world)?))
 }

@@ -6,6 +6,7 @@ use super::names::{name, with_verb};
 use crate::figure::storyboard::snapshot::{DECISION, Snapshot};
 use crate::figure::storyboard::{Change, Storyboard};
 use consensus_protocols::protocol::NodeId;
+use consensus_simulation::diagnosis::stall::Progress;
 use consensus_simulation::simulation::EventKind;
 use consensus_views::english::{self, count, joined, number, upper};
 use consensus_views::protocols::picture::Picture;
@@ -102,7 +103,12 @@ fn summarise_state(snapshot: &Snapshot) -> String {
         return format!("The decision is {decision}");
     }
     if let Some(stall) = &snapshot.stall {
-        return format!("{STALLED}: {}", stall.cause);
+        let cause = stall.diagnosis.cause.name();
+        return match stall.progress {
+            Progress::Stalled => format!("{STALLED}: {cause}"),
+            Progress::Slow => upper(cause),
+            Progress::Recovering | Progress::Unknown => format!("Held up: {cause}"),
+        };
     }
     summarise_progress(snapshot)
 }

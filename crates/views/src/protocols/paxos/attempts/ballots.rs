@@ -67,32 +67,35 @@ impl<'a> Ballots<'a> {
         attempt.accepted = attempt.acceptors.iter().filter(|acceptor| is_proposed(&acceptor.accepted)).count();
         attempt.chosen = attempt.accepted >= quorum;
         let promisers = self.promisers.get(&attempt.ballot);
-        let reached = self.reached_by_accept(attempt.proposer, attempt.ballot);
+        let missed = self.missed_by_accept(attempt.proposer, attempt.ballot);
         for (acceptor, node) in attempt.acceptors.iter_mut().zip(NodeId::all(self.latest_states.len())) {
             acceptor.unheard = acceptor.promised && promisers.is_some_and(|promisers| !promisers.contains(node));
+            acceptor.missed_accept = acceptor.accepted.is_none() && missed.contains(node);
             acceptor.too_late = acceptor.accepted.is_none()
                 && self.latest_number(node, PROMISED) > attempt.ballot
-                && reached.is_none_or(|reached| reached.contains(node));
+                && !acceptor.missed_accept;
             acceptor.knows = is_proposed(&self.latest_label(node, DECIDED));
         }
     }
 
-    /// Returns the proposer, and the nodes that the Accept of its ballot has reached or is on its way to. Returns
-    /// `None` if the ballot is not in phase 2.
-    fn reached_by_accept(&self, proposer: NodeId, ballot: u64) -> Option<NodeSet> {
-        let from = *self.phase_two_starts.get(&(proposer, ballot))?;
+    /// Returns the nodes to which each Accept of a ballot has been lost.
+    fn missed_by_accept(&self, proposer: NodeId, ballot: u64) -> NodeSet {
+        let Some(&from) = self.phase_two_starts.get(&(proposer, ballot)) else { return NodeSet::default() };
         // The trace does not keep the ballot of a message, but a proposer sends the Accepts of one ballot at a time.
         let mut later = self.phase_two_starts.range((proposer, ballot)..=(proposer, u64::MAX)).skip(1);
         let until = later.next().map_or(u32::MAX, |(_, event)| *event);
         let messages = &self.world.trace().messages;
         let sent = messages.from(messages.partition_point(|message| message.sent < from));
-        let reaches = |message: &&MessageRecord| {
-            message.from == proposer
-                && run::message_kind(self.world, message.kind).name == "Accept"
-                && matches!(message.status, MessageStatus::Arrived | MessageStatus::InFlight)
+        let is_accept = |message: &&MessageRecord| {
+            message.from == proposer && run::message_kind(self.world, message.kind).name == "Accept"
         };
-        let accepts = sent.take_while(|message| message.sent < until).filter(reaches);
-        Some(accepts.map(|message| message.to).chain([proposer]).collect())
+        let mut lost = NodeSet::default();
+        let mut reached = NodeSet::of(proposer);
+        for accept in sent.take_while(|message| message.sent < until).filter(is_accept) {
+            let arrives = matches!(accept.status, MessageStatus::Arrived | MessageStatus::InFlight);
+            if arrives { &mut reached } else { &mut lost }.insert(accept.to);
+        }
+        lost.difference(reached)
     }
 
     /// Returns the entry for `ballot`. A missing entry is created, with `event` as its start.
