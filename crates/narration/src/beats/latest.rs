@@ -10,7 +10,7 @@ use super::story::Story;
 use super::words::actions;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::Problem;
-use consensus_simulation::scenario::Scheduler;
+use consensus_simulation::scenario::{Intervention, Scheduler};
 use consensus_simulation::simulation::{EventKind, World};
 use consensus_simulation::sorting::CompactSort;
 use consensus_views::state::run;
@@ -37,10 +37,11 @@ pub struct LatestBeats {
 }
 
 /// What a reader depends on. It replays a copy of the run, which knows no later action.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(PartialEq)]
 struct Key {
     branch: usize,
     actions: usize,
+    last_action: Option<Intervention>,
     start: u32,
 }
 
@@ -57,7 +58,13 @@ impl LatestBeats {
     pub fn beats(&mut self, session: &Session) -> &[Beat] {
         let Some(events) = window(session.world()) else { return &[] };
         let end = events.end.min(session.world().events());
-        let key = Key { branch: session.branch(), actions: session.interventions().len(), start: events.start };
+        let actions = session.interventions();
+        let key = Key {
+            branch: session.branch(),
+            actions: actions.len(),
+            last_action: actions.last().cloned(),
+            start: events.start,
+        };
         self.reading.take_if(|old| old.key != key || old.reader.world().events() > end);
         let reading = self.reading.get_or_insert_with(|| Reading {
             key,
