@@ -1,4 +1,4 @@
-// The scenarios of the playground are legible on a projector, in a frame and on a phone. The native test of the layout checks
+// The scenarios, the runs that are told by hand and the slides of the playground are legible on a projector, in a frame and on a phone. The native test of the layout checks
 // the boxes of thousands of moments; this one checks that the browser keeps its texts within them, so the views share the
 // scenarios among them.
 //
@@ -10,7 +10,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { assertQuiet, open, setUp } from "./lib.mjs";
+import { IS_QUICK } from "./effort.mjs";
+import { actions, assertQuiet, choose, open, setUp } from "./lib.mjs";
 import { recordCanvasTexts, textFaults } from "./text-faults.mjs";
 
 const SCREEN = { address: "?view=lecture", smallest: 20, fixed: true };
@@ -55,12 +56,12 @@ async function findMoments({ scenarios, between }) {
   });
 }
 
-/** Runs in the page. Opens a link, and waits until the columns and the canvas have followed the new rows. */
-async function show({ link, hash }) {
+/** Runs in the page. Opens a link, if there is one, and waits until the columns and the canvas have followed the rows. */
+async function show({ link, hash } = {}) {
   const frame = () => new Promise(requestAnimationFrame);
   const page = document.querySelector(".page");
-  location.hash = link;
-  while (page.dataset.hash !== hash) await frame();
+  if (link) location.hash = link;
+  while (link && page.dataset.hash !== hash) await frame();
   for (let before, calm = 0; calm < 2; before = page.innerHTML) {
     await frame();
     // The rows are measured again in a timer, which a busy browser runs only after several frames.
@@ -93,6 +94,92 @@ describe("no text of a scenario is cut off or overprinted", { concurrency: true 
         await page.evaluate(show, moment);
         faults.push(...(await page.evaluate(textFaults, rules)).map((fault) => `${view}: ${moment.name}: ${fault}`));
         if (SHOTS) await page.screenshot({ path: join(SHOTS, view, `${moment.name}.png`), fullPage: true });
+      }
+      assert(faults.length === 0, `${faults.length} faults:\n${faults.join("\n")}`);
+      assertQuiet(page);
+    });
+  }
+});
+
+const BY_HAND = [
+  { name: "1280 × 720", viewport: { width: 1280, height: 720 } },
+  { name: "1366 × 680", viewport: { width: 1366, height: 680 } },
+  { name: "390 × 700", viewport: { width: 390, height: 700 } },
+];
+const linkIn = (path) => readFileSync(new URL(`../integration/${path}.link`, import.meta.url), "utf8").trim().replace(/^[^#]*/, "");
+/** The runs from which the random actions start. */
+const STARTS = [
+  linkIn("narration/testdata/account/paxos-third"),
+  linkIn("stage/testdata/raft-same-colours"),
+  linkIn("narration/testdata/account/zab-mine"),
+  linkIn("stage/testdata/fig7-position"),
+  linkIn("narration/testdata/account/vr-card"),
+  "?protocol=multi-paxos",
+];
+const PANELS = ["Algorithm", "Guarantees", "Events", "Messages in flight"];
+
+/** Clicks a card, a button for all messages, or an action on a node. `pick` chooses a number below its argument. */
+async function actAtRandom(page, pick) {
+  const any = async (locator) => locator.nth(pick(await locator.count())).dispatchEvent("click");
+  const messages = page.locator(".inbox .letter, :is(#settle, #deliver-round, #drop-all, #next-timer):visible");
+  if (pick(3) > 0 && (await messages.count()) > 0) return any(messages);
+  await any(page.locator("button.node"));
+  await any(actions(page).getByRole("button", { name: /^(Crash it|Restart it|Time out now|Cut it off|Send to n\d)$/ }));
+}
+
+describe("no text of a run that is told by hand is cut off or overprinted", { concurrency: true }, () => {
+  for (const [place, { name, viewport }] of BY_HAND.entries()) {
+    test(name, async () => {
+      const faults = [];
+      for (const [number, address] of STARTS.entries()) {
+        if (IS_QUICK && number % BY_HAND.length !== place) continue;
+        const page = await open(stage, { address, viewport, reducedMotion: "reduce", first: recordCanvasTexts });
+        let state = number + 1;
+        const pick = (count) => (state = (state * 48271) % 0x7fffffff) % count;
+        const check = async (step, fixed) => {
+          await page.evaluate(show);
+          const found = await page.evaluate(textFaults, { smallest: 11, fixed });
+          faults.push(...found.map((fault) => `run ${number}, ${step}: ${fault}`));
+          if (SHOTS && found.length > 0) await page.screenshot({ path: join(SHOTS, name, `${number}-${step}.png`) });
+        };
+        const toggle = page.getByRole("switch", { name: "Take over" }).locator("visible=true");
+        if (!(await toggle.isChecked())) await toggle.click();
+        const isLaptop = viewport.width > 1000;
+        for (let step = 0; step < (IS_QUICK ? 8 : 20); step++) {
+          await check(`step ${step}`, isLaptop);
+          await actAtRandom(page, pick);
+        }
+        for (const panel of PANELS) {
+          await choose(page, panel);
+          await check(panel, isLaptop);
+          await page.locator("#close-details").click();
+        }
+        assertQuiet(page);
+        await page.context().close();
+      }
+      assert(faults.length === 0, `${faults.length} faults:\n${faults.join("\n")}`);
+    });
+  }
+});
+
+describe("no text of a lecture plan's slide is cut off or overprinted", { concurrency: true }, () => {
+  for (const plan of ["lab", "models-and-faults", "paxos-and-raft", "total-order"]) {
+    test(plan, async () => {
+      const { width, height, fixed } = VIEWS.projector;
+      // The tiles beside a diagram have a smaller font than the stage.
+      const smallest = 16;
+      const options = { viewport: { width, height }, reducedMotion: "reduce", first: recordCanvasTexts };
+      const page = await open(stage, { address: `?deck=courses/${plan}.json`, ...options });
+      await page.evaluate(keepAddress);
+      const faults = [];
+      for (let stop = 0; (await page.locator(".notice", { hasText: "This was the last slide." }).count()) === 0; stop++) {
+        await page.evaluate(show);
+        const [slide] = (await page.getByRole("navigation", { name: "Slides" }).innerText()).match(/\d+ of \d+/);
+        const found = await page.evaluate(textFaults, { smallest, fixed });
+        faults.push(...found.map((fault) => `slide ${slide}, stop ${stop}: ${fault}`));
+        if (SHOTS && found.length > 0) await page.screenshot({ path: join(SHOTS, plan, `${stop}.png`) });
+        assert(stop < 1000, "the deck has no end");
+        await page.keyboard.press("PageDown");
       }
       assert(faults.length === 0, `${faults.length} faults:\n${faults.join("\n")}`);
       assertQuiet(page);

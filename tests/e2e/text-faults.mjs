@@ -26,10 +26,11 @@ export function textFaults({ smallest, fixed }) {
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
   const leaves = (a, b) => Math.max(b.left - a.left, a.right - b.right, b.top - a.top, a.bottom - b.bottom) > SLACK;
   const isOnlyRead = (element) => element && (getComputedStyle(element).clipPath === "inset(50%)" || isOnlyRead(element.parentElement));
-  const shown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".hidden, select") && !isOnlyRead(element);
+  // A side panel scrolls its own text. It matters here for the space that it takes.
+  const shown = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".hidden, select, .details") && !isOnlyRead(element);
   const layer = (element) => {
     const bar = fixed ? null : element.closest(".clock, .try");
-    return bar && getComputedStyle(bar).position !== "static" ? bar : element.closest(".tray");
+    return bar && getComputedStyle(bar).position !== "static" ? bar : element.closest(".tray, .notice, .key-hint");
   };
   const clipped = new Map([[document.body, []]]);
   /** Returns the boxes outside which nothing of an element is seen. */

@@ -2,9 +2,10 @@
 //! row per Raft log or Paxos acceptor.
 
 use super::choices::current_term;
-use super::figure::{term_colour, value_colour};
+use super::figure::value_colour;
 use super::words;
 use crate::{Acceptor, Entry, Logs, MAX_ENTRIES, Position, Promised};
+use consensus_views::colour;
 
 /// One node and its cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,7 +70,7 @@ fn server_row(logs: &Logs, row: usize) -> Row {
         Some(Entry { term, command }) => Square {
             text: term.to_string(),
             command: command.clone(),
-            colour: Some(term_colour(*term)),
+            colour: Some(colour::of_term((*term).into())),
             label: match command {
                 Some(command) => format!("index {index}: term {term}, {command}"),
                 None => format!("index {index}: term {term}"),

@@ -2,6 +2,7 @@
 
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_simulation::english::percent;
+use consensus_simulation::scenario::Scheduler;
 use consensus_simulation::scenario::{Lateness, Model};
 use consensus_simulation::simulation::World;
 use consensus_views::english::{self, short_seconds};
@@ -9,6 +10,9 @@ use consensus_views::state::cluster::Cluster;
 use consensus_views::state::run;
 
 const ALL_PPM: u32 = 1_000_000;
+
+/// A script with more commands needs the width for its logs.
+const MAX_SHORT_LOG: usize = 5;
 
 /// How long the messages on a link take.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,6 +57,8 @@ pub struct Links {
     has_adversary: bool,
     /// Whether the adversary may hold a message for longer than Δ.
     is_adversary_unbounded: bool,
+    /// Whether messages wait as cards in a run whose logs need little space. It changes only with *Take over*.
+    pub(crate) needs_room: bool,
 }
 
 impl Links {
@@ -71,7 +77,9 @@ impl Links {
             |late: Lateness| config.model == Model::Asynchronous || late.max_us > config.delta_us;
         // An adversary postpones GST, but it is the adversary that makes messages late then.
         let is_unstable = network.lateness().map_or(world.is_unstable() && !has_adversary, exceeds_usual_delays);
+        let scripted_commands = world.scenario().script.iter().filter(|step| step.verb.is_proposal()).count();
         Links {
+            needs_room: config.scheduler == Scheduler::Manual && scripted_commands <= MAX_SHORT_LOG,
             cuts: cluster.cuts.clone(),
             slow_links: network.slow_links().iter().map(|&(from, to, by_us)| SlowLink { from, to, by_us }).collect(),
             slow_nodes: run::nodes(world).filter(|node| network.slowness(*node, *node) > 0).collect(),

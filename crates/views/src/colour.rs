@@ -70,6 +70,16 @@ pub fn of_text(text: &str) -> u8 {
     (u32::from(initial.wrapping_sub(b'a')) % COLOURS) as u8
 }
 
+/// Returns the colour of a term's entries. It depends only on the term, so a new term never recolours the others.
+pub fn of_term(term: u64) -> u8 {
+    (term.saturating_sub(1) % u64::from(COLOURS)) as u8
+}
+
+/// Returns whether a text is the name of a colour, and so must not be drawn in another one.
+pub fn is_colour_name(text: &str) -> bool {
+    FIXED_COLOURS[..COLOURS as usize].iter().any(|(name, _)| *name == text)
+}
+
 /// A value with its colour.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {

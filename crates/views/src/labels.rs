@@ -51,9 +51,6 @@ pub mod dialog {
     pub const MORE: &str = "More";
     pub const THEME: &str = "Colours";
     pub const THEMES: [&str; 3] = ["system default", "light", "dark"];
-    pub const LANGUAGE: &str = "Language";
-    pub const TRANSLATION: &str =
-        "English. Your browser can translate the page, even while a run plays: look for “Translate” in its menu.";
     pub const SINGLE_FILE: &str = "Save as one file";
     pub const SINGLE_FILE_NOTE: &str = "The whole playground, for a USB stick or a room without a network.";
     pub const SINGLE_FILE_LOADING: &str = "Loading the file …";

@@ -137,7 +137,7 @@ pub(crate) fn Headline(props: &HeadlineProps) -> Html {
                 if is_played_by_hand && !run.world().network().is_fully_connected() {
                     { controls::take_over::heal_button(&cx) }
                 }
-                if !embed && !is_played_by_hand {
+                if !embed && has_suggestions {
                     { repair(&cx, controls) }
                     if let Some(button) = byzantine_tool && offers_byzantine_tool {
                         <p class="tools">{ button }</p>

@@ -153,6 +153,7 @@ impl StageProps {
             problem: self.problem,
             labels: if self.cluster.epoch_word.is_empty() { None } else { self.labels.clone() },
             tags,
+            colours_by_term: content.colours_by_term(),
             animates,
         })
     }
@@ -181,6 +182,7 @@ impl StageProps {
             sizes.term_beside.then_some("term-beside"),
             report.inboxes.by_hand.then_some("by-hand"),
             report.is_fast.then_some("fast"),
+            (board.legend.waves_width > 0.0).then_some("waves-in-key"),
             has_work_below_row.then_some("work-below"),
             self.tool.is_some().then_some("choosing"),
             if self.past.is_some() { "unrolled" } else { "networked" },
@@ -243,7 +245,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let work_key = props.work.as_ref().map(|work| format!("{} {}", work.stage_key, words::ONE_RECEIVER));
     html! {
         <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click()}
-            onpointerdown={pointer.on_press()} onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
+            onpointerdown={pointer.on_press()} onpointerup={pointer.on_release()}
+            onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
             { diagram.clone() }
             if diagram.is_none() && props.detail.shows(Topic::MessageNames) {
                 <waves::Waves labels={report.waves.clone()} has_two_lines={shows_everything} />

@@ -5,17 +5,15 @@ use super::licences::Licences;
 use crate::browser::learn::actions::position::edit_position;
 use crate::browser::navigation::actions::{close_overlay, open_overlay, show_error};
 use crate::browser::navigation::sections;
-use crate::browser::navigation::state::{Overlay, Screen, ScreenState};
+use crate::browser::navigation::state::{Overlay, ScreenState};
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
 use crate::browser::platform::preferences::{self, Preferences, Theme};
 use crate::browser::play::actions::layout::{set_details, show_pane};
-use crate::browser::play::controls::{byzantine, changes, network};
+use crate::browser::play::controls::changes;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::play::state::{LookaheadStatus, PlayState};
-use crate::browser::teach::actions::drafts::set_authoring;
-use crate::browser::teach::state::Authoring;
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::Pane;
 use consensus_narration::details::{self, Details};
@@ -25,7 +23,6 @@ use consensus_presentation::player::goal::{GOALS, Goal};
 use consensus_presentation::timeline;
 use consensus_protocols::protocol::Problem;
 use consensus_views::labels::dialog as words;
-use consensus_views::setup;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
@@ -65,7 +62,6 @@ pub(crate) fn More() -> Html {
                 </label>
             }
             { theme_menu(cx, &preferences) }
-            <p class="row"><span>{ words::LANGUAGE }</span><span class="soft">{ words::TRANSLATION }</span></p>
             <Licences />
         </Dialog>
     }
@@ -88,8 +84,6 @@ fn feature_list(cx: &AppContext, run: &Run, state: &ScreenState) -> Html {
         }
     };
     let show_clients = cx.on(|cx| show_pane(cx, Pane::Clients));
-    let network_step = setup::network_step(run.world());
-    let start_authoring = cx.on(|cx| set_authoring(cx, Some(Authoring::default())));
     let show_diagram = cx.on(|cx| show_pane(cx, Pane::Diagram));
     let panel_item = |name: &'static str, panel: Details| {
         html! { <li><button type="button" onclick={cx.on_with(Some(panel), set_details)}>{ name }</button></li> }
@@ -116,29 +110,13 @@ fn feature_list(cx: &AppContext, run: &Run, state: &ScreenState) -> Html {
                     </button>
                 </li>
             }
-            { overlay_item("all-settings", setup::words::MORE, Overlay::Settings) }
-            { overlay_item("partition", details::words::PARTITION, Overlay::Partition) }
-            if let Some(verb) = network_step && state.activity().is_none() {
-                <li>{ network::step_button(cx, &verb, None, "") }</li>
-            }
             <li>
                 <button type="button" id="messages" onclick={show_messages}>{ details::words::MESSAGES }</button>
             </li>
             if run.view.clock.branches.len() > 1 {
                 { overlay_item("branches", timeline::words::TREE, Overlay::Branches) }
             }
-            if matches!(state.screen, Screen::Run) {
-                <li>
-                    <button type="button" id="making" onclick={start_authoring}>
-                        { sections::words::MAKE }
-                    </button>
-                </li>
-            }
             { overlay_item("keys", words::KEYS, Overlay::Keys) }
-            if let Some(button) = byzantine::explained_button(cx, run, "lie")
-                && matches!(state.screen, Screen::Run) {
-                <li>{ button }</li>
-            }
         </ul>
     }
 }

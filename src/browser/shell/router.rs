@@ -193,8 +193,11 @@ fn open_route(cx: &AppContext, route: &Route) -> Result<(), ActionError> {
         (Destination::Example(id), _) => open_example(cx, id)?,
         (Destination::Protocol(id), _) => {
             let protocol = registry::find(id).ok_or_else(|| ActionError::UnknownProtocol { id: id.clone() })?;
-            start_in_playground(cx, &setup::first_run(&setup::opening(), protocol))?;
+            start_in_playground(cx, &setup::chosen_run(&setup::opening(), protocol))?;
             Playback::of(cx).change(Player::skip_beginning);
+            if Playback::of(cx).playing() {
+                Playback::of(cx).change(Player::narrate_first_election);
+            }
         }
         (Destination::Workbench(key), Some(_)) => open_link(cx, &route.fragment(), Screen::Workbench(key.clone()))?,
         (Destination::Workbench(key), None) => enter_workbench(cx, Screen::Workbench(key.clone()), None),

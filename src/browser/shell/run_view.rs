@@ -34,6 +34,7 @@ use consensus_views::labels;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
+use consensus_views::setup::restart;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -130,6 +131,12 @@ pub(super) fn fits_window(state: &ScreenState) -> bool {
     matches!(state.screen, Screen::Run) && state.layout.pane == Pane::Stage && !state.lecture_mode
 }
 
+/// Returns whether the screen is a slide whose script tells the story, so that it needs no controls for faults.
+fn is_scripted_slide(state: &ScreenState, run: &Run) -> bool {
+    let has_script = restart::has_faults(&run.scenario) || run.world().network().manual();
+    matches!(state.screen, Screen::Slide(_)) && has_script && run.view.headline.broken.is_none()
+}
+
 pub(super) fn shows_workbench(state: &ScreenState) -> bool {
     state.bench != WorkbenchStatus::Closed && state.layout.pane == Pane::Stage
 }
@@ -140,14 +147,13 @@ fn delivers_manually(run: &Run) -> bool {
     cluster.manual && cluster.sends && !cluster.scripted
 }
 
-/// Renders the input for client commands. It is hidden in an embedded page, and once a guarantee is violated.
-fn command_field(run: &Run, embed: bool) -> Html {
-    if embed || run.view.headline.broken.is_some() {
-        return html! {};
-    }
-    match run.scenario.protocol.problem {
-        Problem::Consensus => command::single_decision_note(),
-        _ => command::field(run, None),
+/// Renders the input for client commands. A single decision has none, and nor has a run that has violated a guarantee.
+fn command_field(run: &Run, is_hidden: bool) -> Html {
+    let has_commands = run.scenario.protocol.problem != Problem::Consensus && run.view.headline.broken.is_none();
+    if has_commands && !is_hidden {
+        command::field(run, None)
+    } else {
+        html! {}
     }
 }
 
@@ -182,11 +188,11 @@ pub(super) fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeade
     let run = &use_run();
     let embed = *embed;
     let by_hand = delivers_manually(run);
-    let field = command_field(run, embed);
+    let field = command_field(run, embed || is_scripted_slide(state, run));
     let has_captions = !run.captions().is_empty();
     let is_open_to_faults =
         state.heading_of(run).is_none() || run.scenario.script.is_empty() || address::has_controls();
-    let suggests_actions = is_open_to_faults && !has_captions;
+    let suggests_actions = is_open_to_faults && !has_captions && !is_scripted_slide(state, run);
     // An embed grows for the details.
     let has_fixed_height = fits_window(state) && !(embed && state.layout.is_detailed);
     let mut headline = deck::headline(run, state);

@@ -153,9 +153,10 @@ async function chooseEachProtocol(page) {
   for (const id of PROTOCOLS) {
     await page.evaluate(async (id) => {
       await driver.click("#protocol");
+      await driver.click("#other-protocols:not([open]) > summary");
       await driver.click(`#protocol-${id}`);
       await driver.settle();
-      await driver.play(10_000);
+      await driver.play(15_000);
     }, id);
     await page.evaluate(firstActions);
     // The address now has the link of the changed run.

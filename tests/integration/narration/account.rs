@@ -12,7 +12,6 @@ use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Count, Model, Pattern, Recording, Scenario, Verb, link};
 use consensus_stage::signs::Sign;
 use consensus_views::colour::Names;
-use consensus_views::protocols::paxos;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::setup;
 
@@ -230,8 +229,8 @@ fn a_lost_accept_is_missed_by_every_receiver() {
     let mut player = linked("paxos-third.link");
     let view = player.view();
     let Picture::Attempts(attempts) = &*view.picture else { panic!("no ballots") };
-    let (_, outcome) = paxos::words::outcome(attempts.shown().next().unwrap(), attempts);
-    assert_has(&outcome, &["The Accept has not reached n1, n2, n3 and n4."]);
+    let missed = attempts.shown().next().unwrap().acceptors.iter().map(|acceptor| acceptor.missed_accept);
+    assert_eq!(Vec::from_iter(missed), [false, true, true, true, true]);
 }
 
 #[test]

@@ -181,7 +181,10 @@ fn the_limit_of_a_challenge_holds_within_one_click() {
 fn starting_again_returns_to_the_first_screen_of_every_protocol_and_network() {
     for (protocol, model) in registry::ALL.iter().flat_map(|protocol| setup::MODELS.map(|model| (*protocol, model))) {
         let mut player = opening();
-        changes::start_changed(&mut player, |scenario| setup::run_of(protocol, model, 4, scenario.seed)).unwrap();
+        changes::start_changed(&mut player, |scenario| {
+            setup::from_first_election(setup::run_of(protocol, model, 4, scenario.seed))
+        })
+        .unwrap();
         let first_screen = player.session().recording();
         assert!(!changes::can_start_again(&player), "{} {model:?}", protocol.id);
         if let Ok(byzantine) = setup::byzantine::with_byzantine_leader(player.session())

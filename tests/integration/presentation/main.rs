@@ -8,6 +8,7 @@ mod forms;
 mod imports;
 mod networks;
 mod notes;
+mod openings;
 mod planning;
 mod preludes;
 mod protocol_names;

@@ -67,7 +67,7 @@ fn no_link_crosses_a_third_node_and_no_label_covers_another() {
 fn the_nodes_hold_still_through_crashes_commands_beats_and_panels() {
     for protocol in registry::ALL {
         let mut player = player(protocol.id);
-        let first = ROOMS.map(|room| discs(&frame(&mut player, room).board));
+        let mut first = ROOMS.map(|room| discs(&frame(&mut player, room).board));
         for event in 0..160 {
             let node = player.view().cluster.leaders().first().map_or(NodeId(1), |leader| leader.id);
             let verb = match event {
@@ -79,7 +79,9 @@ fn the_nodes_hold_still_through_crashes_commands_beats_and_panels() {
             };
             verb.map(|verb| player.act(Action::Step(verb)));
             if event == 130 {
+                // The ring is sized once more, for the cards.
                 player.act(Action::TakeOver { seed: 1 });
+                first = ROOMS.map(|room| discs(&frame(&mut player, room).board));
             }
             if event % 20 == 5 {
                 player.next_beat();
@@ -102,7 +104,8 @@ fn the_nodes_hold_still_through_crashes_commands_beats_and_panels() {
         let mut beside_panel = Room::new(LAPTOP.0 - 424.0, LAPTOP.1, 13.5);
         beside_panel.panel = 424.0;
         let mut player = self::player(protocol.id);
-        assert_eq!(discs(&frame_in(&mut player, beside_panel, Some(Detail::ALL)).board), first[0], "{}", protocol.id);
+        let alone = discs(&frame(&mut player, LAPTOP).board);
+        assert_eq!(discs(&frame_in(&mut player, beside_panel, Some(Detail::ALL)).board), alone, "{}", protocol.id);
     }
 }
 

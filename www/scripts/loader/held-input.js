@@ -5,14 +5,14 @@ import { PART } from "./names.mjs";
 
 /** The part that a click needs. The first selector that matches an ancestor decides; without one, it needs the rest. */
 const CLICKS = /** @type {const} */ ([
-  [PART.first, "#play, #suggestion.intervenes, #scrub, select, form.command, #protocol, .panel .icon, a[target]"],
+  [PART.first, "#play, #suggestion.intervenes, #scrub, select, form.command, #protocol, .panel :is(.icon, summary), a[target]"],
   [PART.runs, ".card[id^=protocol-][aria-pressed]"],
   [PART.rest, "a[href], .choices.offered, #settings"],
   [PART.lessons, ".lesson .choices .card"],
   [PART.embeds, ".embed"],
 ]);
 /** The other controls of the opening run. For its protocol, their code is in the part that loads next. */
-const OPENING_CONTROLS = `.page[data-protocol=raft]:not(.embed):has(.steady) :is(
+const OPENING_CONTROLS = `.page[data-protocol=raft]:not(.embed) :is(
   .beat-step, .changes, .node, .closer, #close-details, #network, #nodes, .panel :is(.numbers, .three), #network-step, #repair, #add-fault,
   #whole-text, dialog .head, #fault-list, #take-over, #actions > .options > :is(:first-child, :last-child))`;
 /** A click elsewhere does nothing, or only closes a popover. */
@@ -39,7 +39,7 @@ function requiredPart(event) {
   const isEmbed = document.querySelector(".embed") !== null;
   const anyScreen = isEmbed ? PART.embeds : PART.rest;
   if (event.type === "popstate" || !(target instanceof Element)) return anyScreen;
-  if (isClickOnControl(event) && target.closest(OPENING_CONTROLS)) return PART.runs;
+  if (isClickOnControl(event) && target.closest(OPENING_CONTROLS) && document.querySelector(".steady")) return PART.runs;
   if (isClickOnControl(event)) return CLICKS.find(([, selector]) => target.closest(selector))?.[0] ?? PART.rest;
   const key = target.closest("form.command, select") ? "" : plainKey(event);
   if (key === "?" || (key === "/" && !isEmbed)) return PART.rest;

@@ -2,15 +2,9 @@
 //! so that figures and text reports can treat both protocols alike.
 
 use super::words;
-use crate::{Acceptor, Acceptors, Entry, Logs, Position, Promised, Server, Term};
+use crate::{Acceptor, Acceptors, Entry, Logs, Position, Promised, Server};
 use consensus_figures::figure::storyboard::Mark;
-use consensus_views::colour::{self, COLOURS};
-
-/// Returns the colour index of a term's entries, matching the CSS classes `own-0` to `own-5`. It depends only on the
-/// term, so editing one cell never recolours the others.
-pub(crate) fn term_colour(term: Term) -> u8 {
-    term.saturating_sub(1) % COLOURS as u8
-}
+use consensus_views::colour;
 
 /// Returns the colour index of a proposed value, which is the same as in a simulated run.
 pub(crate) fn value_colour(value: &str) -> u8 {
@@ -66,7 +60,7 @@ impl Table {
         let cell = |entry: &Entry| Cell {
             text: entry.term.to_string(),
             command: entry.command.clone().unwrap_or_default(),
-            colour: Some(term_colour(entry.term)),
+            colour: Some(colour::of_term(entry.term.into())),
             is_blank: false,
         };
         let row = |(index, node): (usize, &Server)| {

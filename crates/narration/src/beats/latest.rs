@@ -13,6 +13,7 @@ use consensus_protocols::protocol::Problem;
 use consensus_simulation::scenario::{Intervention, Scheduler};
 use consensus_simulation::simulation::{EventKind, World};
 use consensus_simulation::sorting::CompactSort;
+use consensus_views::english;
 use consensus_views::state::run;
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -77,6 +78,8 @@ impl LatestBeats {
             reading.assembled = reading.reader.items.len();
             reading.beats = Story::read_so_far(session, reading.reader.clone(), events.start);
             reading.beats.retain(|beat| beat.claim != BeatClaim::Ended);
+            // The stage hides no messages for these beats.
+            reading.beats.iter_mut().for_each(|beat| beat.sentence = beat.sentence_for_diagrams());
         }
         &reading.beats
     }
@@ -92,8 +95,15 @@ impl LatestBeats {
             effects(beats)
         } else {
             beats.iter().rfind(|beat| is_by_hand || !is_routine(beat, world)).map(|beat| {
-                let detail = if is_by_hand || is_rejection(beat) { beat.details() } else { "" };
-                Line { title: beat.title(), detail: detail.to_owned() }
+                // The run goes on, so the reason for a rejection may no longer hold.
+                let at = || world.trace().events[beat.events.end as usize - 1].at;
+                let dated = || format!("At {} s: {}", english::seconds(at()), beat.details());
+                let detail = if is_by_hand {
+                    beat.details().to_owned()
+                } else {
+                    is_rejection(beat).then(dated).unwrap_or_default()
+                };
+                Line { title: beat.title(), detail }
             })
         };
         if line.is_some() || !has_acted {
@@ -168,6 +178,7 @@ fn importance(beat: &Beat) -> u8 {
         BeatClaim::Violated { .. } | BeatClaim::Removed { .. } => 4,
         BeatClaim::Leads { .. } | BeatClaim::Committed { .. } | BeatClaim::Delivered { .. } => 3,
         _ if is_rejection(beat) => 2,
+        BeatClaim::Faults(_) if !beat.messages.is_empty() => 0,
         BeatClaim::Sent { .. } | BeatClaim::Answered { .. } | BeatClaim::Folded(_) | BeatClaim::Lost => 0,
         _ => 1,
     }

@@ -17,7 +17,6 @@ pub const FIELD: &str = "Your command";
 pub const HINT: &str = "Write with x = 5 or x + 1. Read with get x.";
 pub const WITH_SPARE_NODE: &str = "Start a run that has it as a spare node";
 pub const SEND: &str = "Send";
-pub const SINGLE_DECISION: &str = "These nodes decide one value, and keep no log of commands.";
 pub const CLIENTS: &str = "clients";
 pub const STATE: &str = "state";
 pub const EMPTY: &str = "empty";

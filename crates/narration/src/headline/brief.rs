@@ -70,6 +70,10 @@ impl Brief {
         }
         let share = first_lines.min(text_box.lines.saturating_sub(status_lines).max(text_box.lines / 2));
         let is_first_whole = share == first_lines;
+        if share == 0 {
+            let (_, status) = text_box.shorten("", &self.status, more, text_box.lines);
+            return Brief { status, ..Brief::default() };
+        }
         let (bold, detail) = text_box.shorten(&self.bold, &self.detail, if is_first_whole { "" } else { more }, share);
         let (_, status) =
             text_box.shorten("", &self.status, if is_first_whole { more } else { "…" }, text_box.lines - share);

@@ -15,7 +15,7 @@ use crate::beats::latest::LatestBeats;
 use crate::details;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::account::{Observation, Sentence};
+use consensus_simulation::account::{Observation, Rule, Sentence};
 use consensus_simulation::diagnosis::stall::Stall;
 use consensus_simulation::simulation::{EndReason, World};
 use consensus_views::perspective::Perspective;
@@ -126,6 +126,8 @@ impl Headline {
         let shows_violation = matches!(beat.claim, BeatClaim::Violated { .. }) && self.broken.is_some();
         if beat.own_words || !(shows_violation || beat.claim == BeatClaim::Ended) {
             self.heading.clear();
+            // That rule only introduces the run.
+            self.status.retain(|(sentence, _)| !matches!(sentence, Sentence::Rule(Rule::Commit { .. })));
             self.set_first_line(beat.title(), beat.details());
         }
     }

@@ -1,9 +1,9 @@
 //! The headline's own text: its introductions, errors and buttons. The status has [templates of its
 //! own](consensus_simulation::account::Sentence).
 
-use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
+use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_simulation::simulation::World;
-use consensus_views::english::{count, nodes, short_seconds, upper};
+use consensus_views::english::{count, short_seconds, upper};
 use consensus_views::perspective::LastSeen;
 
 pub(super) const FAILED: &str = "The program has stopped with an error.";
@@ -96,14 +96,7 @@ pub fn restored(problem: Problem) -> &'static str {
     }
 }
 
-/// Returns the label of the button that restarts any `crashed` nodes and then partitions the network.
-pub(crate) fn cut(crashed: NodeSet) -> String {
-    if crashed.is_empty() {
-        "Create a partition".to_owned()
-    } else {
-        format!("Restart {}, then create a partition", nodes(crashed))
-    }
-}
+pub(crate) const CUT: &str = "Create a partition";
 
 /// Returns the label of the button that lets `node` propose or broadcast a value.
 pub fn propose(problem: Problem, node: NodeId, value: &str) -> String {

@@ -215,6 +215,7 @@ impl Player {
         } else if scenario.opens_at_us.is_none() && !restart::is_authored(scenario) {
             self.skip_beginning();
         }
+        self.narrate_first_election();
         Ok(())
     }
 }
@@ -295,7 +296,11 @@ pub fn can_start_again(player: &Player) -> bool {
 /// Restarts the run without faults, except those that the scenario's author scripted.
 pub fn start_again(player: &mut Player) -> Result<(), StartError> {
     let original = player.original_scenario();
-    let scenario = if restart::is_authored(original) { original.clone() } else { restart::without_faults(original) };
+    let scenario = if restart::is_authored(original) {
+        original.clone()
+    } else {
+        setup::from_first_election(restart::without_faults(original))
+    };
     player.start_at_opening(&scenario)
 }
 

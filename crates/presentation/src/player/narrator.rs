@@ -12,6 +12,7 @@ use super::Player;
 use super::pace::SLOW;
 use consensus_narration::beats::{Beat, BeatClaim, Fault, Story};
 use consensus_simulation::simulation::EventKind;
+use consensus_views::state::origin::is_authored;
 use consensus_views::state::run;
 use serde::{Deserialize, Serialize};
 
@@ -27,6 +28,8 @@ const READING_MS: f64 = 1200.0;
 const WORD_MS: f64 = 130.0;
 /// The maximum number of beats in an automatic narration.
 const MAX_AUTOMATIC_BEATS: usize = 20;
+/// The real time in which a run is narrated from its start to its first commit, ms.
+const FIRST_ELECTION_MS: f64 = 13_000.0;
 /// A healed partition is narrated only if the old leader's entries are removed within this many beats.
 const MAX_HEALING_BEATS: usize = 6;
 /// The number of events whose beats are computed at once, when the story goes back before its start.
@@ -60,6 +63,8 @@ pub(crate) struct Narrator {
     automatic: bool,
     /// The maximum number of beats to narrate automatically.
     limit: usize,
+    /// For the narration of a first election, the factor by which it is sped up.
+    haste: Option<f64>,
 }
 
 /// The phase of a beat's animation.
@@ -84,6 +89,7 @@ impl Narrator {
             elapsed_ms: 0.0,
             automatic: false,
             limit: MAX_AUTOMATIC_BEATS,
+            haste: None,
         }
     }
 
@@ -95,9 +101,12 @@ impl Narrator {
         self.story.known()[..self.reached].last()
     }
 
-    /// Returns whether an automatic narration should continue. It ends once a leader is elected, and shows a folded
+    /// Returns whether an automatic narration should continue. After a fault, it ends once a leader is elected, and shows a folded
     /// beat only if something new follows it.
     fn should_continue(&mut self) -> bool {
+        if self.haste.is_some() {
+            return self.reached < self.limit;
+        }
         let leader_elected = self.current_beat().is_some_and(|beat| matches!(beat.claim, BeatClaim::Leads { .. }));
         let is_new = |beat: &Beat| {
             !beat.repeats && !matches!(beat.claim, BeatClaim::Folded(_) | BeatClaim::Violated { .. } | BeatClaim::Ended)
@@ -318,6 +327,26 @@ impl Player {
         }
     }
 
+    /// Starts an automatic narration up to the first commit, if the run is one of the page's own and opens at time zero.
+    pub fn narrate_first_election(&mut self) {
+        let world = self.session.world();
+        let scenario = world.scenario();
+        let opens_at_election = scenario.opens_at_us == Some(0) && run::is_log(world) && !is_authored(scenario);
+        if !opens_at_election || world.network().manual() || self.speed > SLOW {
+            return;
+        }
+        let mut story = Story::new(&self.session, world.events()..u32::MAX);
+        let is_commit = |beat: &Beat| matches!(beat.claim, BeatClaim::Committed { .. });
+        let Some(index) = (0..MAX_AUTOMATIC_BEATS).find(|index| story.get(*index).is_some_and(is_commit)) else {
+            return;
+        };
+        let limit = index + 1;
+        let haste = (limit as f64 * (APPROACH_MS + TRAVEL_MS + READING_MS) / FIRST_ELECTION_MS).max(1.0);
+        let motion = Motion::Approach(self.shown);
+        self.narrator =
+            Some(Narrator { reached: 1, motion, automatic: true, limit, haste: Some(haste), ..Narrator::new(story) });
+    }
+
     /// Starts an automatic narration of a playing run if all its messages have the same delay. Its rounds would
     /// otherwise be over too quickly to read about.
     pub fn tell_even_rounds(&mut self) {
@@ -337,7 +366,7 @@ impl Player {
     /// Advances the current beat's animation by `elapsed_ms` of real time.
     pub(super) fn advance_narration(&mut self, elapsed_ms: f64) {
         let Some(narrator) = &mut self.narrator else { return };
-        narrator.elapsed_ms += elapsed_ms;
+        narrator.elapsed_ms += elapsed_ms * narrator.haste.filter(|_| narrator.automatic).unwrap_or(1.0);
         let Some(beat) = narrator.current_beat() else { return self.stop() };
         match narrator.motion {
             Motion::Approach(from) => {
@@ -353,7 +382,7 @@ impl Player {
                     self.playing = narrator.automatic;
                 }
             }
-            Motion::Rest if narrator.elapsed_ms < reading_time_ms(beat) => {}
+            Motion::Rest if narrator.elapsed_ms < narrator.haste.map_or(reading_time_ms(beat), |_| READING_MS) => {}
             Motion::Rest => {
                 if narrator.should_continue() {
                     narrator.reached += 1;

@@ -134,7 +134,9 @@ fn named_commands(world: &World, text: &str) -> Vec<Command> {
             !text[..start].ends_with(char::is_alphanumeric)
                 && !text[start + name.len()..].starts_with(char::is_alphanumeric)
         };
-        text.match_indices(&name).any(is_whole_word) && seen.insert(name.clone())
+        // A name such as "a" is also a word.
+        let is_distinct = name.chars().count() > 1 || text.contains(&format!("“{name}”"));
+        is_distinct && text.match_indices(&name).any(is_whole_word) && seen.insert(name.clone())
     };
     let recent = world.clients().history().iter().rev().take(MAX_SEARCHED_OPERATIONS);
     recent.map(|operation| operation.command).filter(is_named).collect()

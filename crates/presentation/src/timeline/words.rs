@@ -107,6 +107,11 @@ pub fn at(now: u64, event: u32) -> String {
     format!("{} s, {event} {}", consensus_views::english::seconds(now), if event == 1 { "event" } else { "events" })
 }
 
+/// Formats the time of the run, given in µs.
+pub fn clock(now: u64) -> String {
+    format!("{} s", consensus_views::english::seconds(now))
+}
+
 /// Reports the outcome of a "run until" request.
 pub fn run_until(goal: Goal, problem: Problem, reached: bool) -> String {
     let goal = self::goal(goal, problem);

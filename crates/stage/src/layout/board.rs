@@ -10,6 +10,7 @@ use super::commands::{self, StateBox};
 use super::content::Content;
 use super::gutter::Gutter;
 use super::legend::Legend;
+use super::progress::{self, ProgressMarks};
 use super::row::Row;
 use super::row_plan::RowPlan;
 use super::scale::{self, Span};
@@ -45,6 +46,7 @@ pub struct Board {
     pub walls: Vec<Rect>,
     pub commit_lines: Vec<CommitLine>,
     pub notes: Vec<Note>,
+    pub progress: Vec<ProgressMarks>,
     /// The pending work of each node, if the protocol shows any.
     pub work: Vec<WorkArea>,
     /// The contents of each node's state machine, where shown.
@@ -123,6 +125,7 @@ impl Board {
             sizes,
             height: bottom,
             heights,
+            progress: progress::marks(content, &rows, &bands.spans, &sizes),
             rows,
             second_twins,
             audiences,

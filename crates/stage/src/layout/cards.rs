@@ -89,6 +89,8 @@ pub(super) enum Detail {
     Full,
     /// The sign, and "from n0".
     WithoutKind,
+    /// The same with little padding. A message without an icon has its full name.
+    Tight,
     /// The sign, and "n0→".
     Short,
     /// A count, and whether the messages are late.
@@ -251,6 +253,7 @@ impl CardBuilder {
             Detail::Full => {
                 title.push(text::regular(self.font).truncated(message.kind.name, MAX_KIND_WIDTH * self.font))
             }
+            Detail::Tight if glyph == Glyph::Plain => title.push(message.kind.name.to_owned()),
             _ if glyph == Glyph::Plain => title.push(truncate(message.kind.short)),
             _ => {}
         }

@@ -45,7 +45,9 @@ pub(super) struct StateColumn {
 
 /// Returns the state column for the available space, or `None` if no state is shown.
 pub(super) fn state_column(content: &Content<'_>, room: Room) -> Option<StateColumn> {
-    if content.commands?.states.is_empty() || (room.is_compact() && !content.detail.shows(Topic::States)) {
+    // Beside a side panel, the logs need all of the space.
+    let is_unwanted = room.panel > 0.0 || (room.is_compact() && !content.detail.shows(Topic::States));
+    if content.commands?.states.is_empty() || is_unwanted {
         return None;
     }
     let column = if room.is_compact() {

@@ -15,6 +15,7 @@ use consensus_narration::command::CommandView;
 use consensus_narration::command::client::Client;
 use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_simulation::sorting::CompactSort;
+use consensus_views::colour;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::logs::overview::{LogOverview, Overview};
 use consensus_views::protocols::logs::{Cell, Logs};
@@ -229,7 +230,23 @@ impl<'a> Content<'a> {
     pub fn shows_terms(&self) -> bool {
         let are_relevant =
             self.detail.shows_everything() && self.evidence.is_some_and(|evidence| evidence.shows_entry_epochs);
-        self.has_tall_entries() || (self.has_room_for_terms() && are_relevant)
+        self.has_tall_entries() || (self.has_room_for_terms() && (are_relevant || self.logs.differ))
+    }
+
+    /// Returns whether entries have the colours of their terms, as in the Raft paper, and not those of their clients.
+    pub fn colours_by_term(&self) -> bool {
+        let terms_matter = self.logs.differ || self.cluster.manual || self.detail.shows_everything();
+        let has_named_colours = self.cells().any(|cell| colour::is_colour_name(&cell.text));
+        let has_later_term = self.cells().any(|cell| cell.epoch > 1);
+        self.logs.has_terms && terms_matter && self.shows_terms() && has_later_term && !has_named_colours
+    }
+
+    /// Returns whether the rows show what the leader believes about them.
+    pub(super) fn shows_progress(&self) -> bool {
+        self.detail.shows_everything()
+            && self.shows_network()
+            && !self.is_large_cluster()
+            && !self.logs.progress.is_empty()
     }
 
     /// Returns whether a node shows its term.

@@ -47,14 +47,16 @@ struct Style {
 }
 
 /// Returns the inbox of each node, in the richest style that fits.
-pub(super) fn place(content: &Content<'_>, gutter: &Gutter, lanes: &Lanes, font: f64) -> Vec<Inbox> {
+pub(super) fn place(content: &Content<'_>, gutter: &Gutter, lanes: &Lanes, font: f64, is_compact: bool) -> Vec<Inbox> {
     let height = MIN_TOUCH_TARGET.max(CardBuilder::two_line_height(font));
     let style = |detail, pile| Style { detail, pile, may_overlap: false };
     let smallest = style(Detail::Short, Some(SMALL_PILE_SIZE));
+    // Only a phone needs to abbreviate names.
+    let brief = if is_compact { Detail::Short } else { Detail::Tight };
     let styles = [
         style(Detail::Full, None),
-        style(Detail::Short, None),
-        style(Detail::Short, Some(height)),
+        style(brief, None),
+        style(brief, Some(height)),
         smallest,
         Style { may_overlap: true, ..smallest },
     ];
@@ -64,12 +66,16 @@ pub(super) fn place(content: &Content<'_>, gutter: &Gutter, lanes: &Lanes, font:
 }
 
 /// Returns how soon a message joins the pile: first those without an effect, then heartbeats, then acknowledgements.
-fn pile_rank(message: &Waiting) -> u8 {
+/// A message that is like no other in `all` comes last.
+fn pile_rank(message: &Waiting, all: &[Waiting]) -> u8 {
+    let is_alike =
+        |other: &Waiting| other.id != message.id && (other.kind, &other.sign) == (message.kind, &message.sign);
     match message.sign.glyph {
-        _ if !message.matters => 3,
-        Glyph::Plain => 2,
-        Glyph::Stored => 1,
-        _ => 0,
+        _ if !all.iter().any(is_alike) => 0,
+        _ if !message.matters => 4,
+        Glyph::Plain => 3,
+        Glyph::Stored => 2,
+        _ => 1,
     }
 }
 
@@ -115,16 +121,17 @@ impl Placer<'_> {
 
     /// Places the cards of each receiver, and the pile of its other messages in the space that is `reserved` for it.
     fn place_queues(&mut self, queues: &[Vec<&Waiting>], reserved: &[Option<Rect>]) -> Option<Vec<Inbox>> {
+        let all = &self.content.inboxes.waiting;
         let mut candidates = Vec::new();
         let mut piles = Vec::new();
         for queue in queues {
             let mut ranked = queue.clone();
-            ranked.compact_sort_by_key(|message| (pile_rank(message), message.id));
+            ranked.compact_sort_by_key(|message| (pile_rank(message, all), message.id));
             piles.push(ranked.split_off(MAX_CARDS.min(ranked.len())));
             candidates.extend(ranked);
         }
         // If space is short, the messages that matter have the first choice. A short lane has the least choice.
-        let rank = |message: &Waiting| self.style.pile.map(|_| pile_rank(message));
+        let rank = |message: &Waiting| self.style.pile.map(|_| pile_rank(message, all));
         let length = |message: &Waiting| self.gutter.straight_path(message.from, message.to, None).length() as u32;
         candidates.compact_sort_by_key(|message| (rank(message), message.to, length(message), message.id));
 

@@ -29,6 +29,8 @@ const GAP: f64 = 0.9;
 const SWITCH_WIDTH: f64 = 6.0;
 /// The width from which a legend of one line names the protocol's goal, as a multiple of the font size.
 const MIN_CAPTION_WIDTH: f64 = 60.0;
+/// The share of a wide line that names the messages in flight.
+const WAVES_SHARE: f64 = 0.5;
 /// The maximum number of entries in a legend of one line.
 const MAX_BRIEF_ENTRIES: usize = 4;
 /// The symbols that a legend of one line explains first, beginning with the abbreviations on inbox cards. The label of
@@ -56,6 +58,8 @@ const VOTES: [Glyph; 2] = [Glyph::Stored, Glyph::Yes];
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Legend {
     pub height: f64,
+    /// The width at the start of the line that names the messages in flight, or 0 if they have lines of their own.
+    pub waves_width: f64,
     pub entries: Vec<(Rect, Entry)>,
     /// The entries that the current picture needs, without those that are only kept from earlier frames.
     pub needed: Vec<Entry>,
@@ -144,6 +148,8 @@ impl Entry {
         if !content.detail.shows_everything() {
             return entries;
         }
+        add_if(content.shows_progress(), Sample::Hint, words::PROGRESS);
+        add_if(content.colours_by_term(), Sample::Hint, words::COLOUR_OF_TERM);
         add_if(inboxes.tally.is_some(), Sample::Hint, words::TALLY);
         add_if(content.framed_twins().is_some(), Sample::Hint, words::AUDIENCE);
         let has_terms = content.shows_terms() && content.cells().any(|cell| cell.epoch > 0);
@@ -186,15 +192,16 @@ impl Legend {
         entries.compact_sort();
         entries.dedup();
         let width = room.width - SWITCH_WIDTH * room.font;
-        entries.retain(|entry| entry.width(room.font) <= width);
+        let waves_width = (width * waves_share(content, room)).floor();
+        entries.retain(|entry| entry.width(room.font) <= width - waves_width);
         if !content.detail.shows_everything() {
-            keep_one_line(&mut entries, width, room.font, names_votes(content, room));
+            keep_one_line(&mut entries, width - waves_width, room.font, names_votes(content, room));
         }
 
         // Fill the lines from left to right.
         let line_height = (LINE_HEIGHT * room.font).round();
         let mut placed = Vec::new();
-        let mut at = Point { x: 0.0, y: 0.0 };
+        let mut at = Point { x: waves_width, y: 0.0 };
         for entry in entries {
             let entry_width = entry.width(room.font);
             if at.x + entry_width > width {
@@ -203,7 +210,21 @@ impl Legend {
             placed.push((Rect::new(at.x, at.y, entry_width, line_height), entry));
             at.x += entry_width + GAP * room.font;
         }
-        Legend { height: at.y + line_height, entries: placed, needed }
+        Legend { height: at.y + line_height, waves_width, entries: placed, needed }
+    }
+}
+
+/// Returns the share of the legend's line that names the messages in flight. A compact stage has space for only one of
+/// the two, and names the messages of a beat.
+fn waves_share(content: &Content<'_>, room: Room) -> f64 {
+    if !content.shows_network() || content.detail.shows_everything() || !content.detail.shows(Topic::MessageNames) {
+        0.0
+    } else if !room.is_compact() {
+        WAVES_SHARE
+    } else if content.inboxes.is_narrating() {
+        1.0
+    } else {
+        0.0
     }
 }
 

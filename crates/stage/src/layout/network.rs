@@ -26,7 +26,7 @@ pub(super) fn add(
     let mut lanes =
         Lanes::of(content.cluster, links, ring.senders, |from, to| gutter.straight_path(from, to, ring.senders));
     if ring.senders.is_none() && !content.inboxes.waiting.is_empty() {
-        let inboxes = lane_cards::place(content, gutter, &lanes, sizes.card);
+        let inboxes = lane_cards::place(content, gutter, &lanes, sizes.card, sizes.compact);
         for row in rows {
             row.inbox = inboxes.get(row.node.index()).cloned().unwrap_or_default();
             gutter.occupied.extend(row.inbox.cards.iter().map(|card| card.area).chain(row.inbox.arrow));

@@ -18,6 +18,10 @@ const MAX_RING_WIDTH: f64 = 380.0;
 /// The share of a wide stage's width that a ring needs for each row, so that its links clear the nodes.
 const RING_SHARE_PER_ROW: f64 = 0.033;
 
+/// The share of the width that a ring with waiting messages takes, and its limit in px.
+const BY_HAND_SHARE: f64 = 0.54;
+const MAX_BY_HAND_WIDTH: f64 = 700.0;
+
 /// The vertical arrangement of the rows.
 pub(super) struct RowPlan {
     /// The minimum, preferred and maximum total height.
@@ -99,8 +103,14 @@ fn arrange_nodes(content: &Content<'_>, room: Room, row_height: f64) -> Ring {
     let view = room.without_panel();
     let rows = content.slot_total();
     let has_clients = content.shows_logs() && !view.is_compact() && !content.is_large_cluster();
-    let width = ring_width(content, view);
-    let left = if has_clients { sizes::clients_width(width, view) } else { 0.0 };
+    let mut width = ring_width(content, view);
+    let mut left = if has_clients { sizes::clients_width(width, view) } else { 0.0 };
+    if has_clients && content.links.is_some_and(|links| links.needs_room) {
+        // The cards take the space of the workload's clients, and what the logs can spare.
+        let right = (BY_HAND_SHARE * room.width).min(MAX_BY_HAND_WIDTH * view.scale()).max(left + width);
+        left = sizes::COMPACT_CLIENTS_WIDTH * view.scale();
+        width = (right - left).floor();
+    }
     let column = Ring::column([left, left + width], rows, sizes::node_size(content, view, row_height), view.font);
 
     let max_rows = if view.is_compact() { MAX_COMPACT_RING_ROWS } else { MAX_RING_ROWS };

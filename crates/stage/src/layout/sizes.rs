@@ -9,7 +9,7 @@
 //! are three layouts: ordinary, *compact* for narrow screens, and *dense* for large clusters.
 
 use super::content::Content;
-use crate::detail::{Detail, Topic};
+use crate::detail::Detail;
 use crate::log_labels::TagForm;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::text;
@@ -248,7 +248,7 @@ pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
 }
 
 /// Returns the minimum, preferred and maximum distance between the rows beside a ring. These do not depend on what the
-/// rows show at the moment, except that a projector adds the space for pending work only while that is shown.
+/// rows show at the moment.
 pub(super) fn ring_row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     let view = room.without_panel();
     if content.is_large_cluster() {
@@ -256,7 +256,7 @@ pub(super) fn ring_row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     }
     let mut min_height = min_ring_row_height(view);
     // A page that may scroll reserves space for the pending work. A projector, which has larger text, cannot spare it.
-    if !content.fits_window && (view.scale() <= 1.0 || content.detail.shows(Topic::Work)) {
+    if !content.fits_window && view.scale() <= 1.0 {
         min_height = min_height.max(height_with_work(content, view));
     }
     let max_height = view.scale() * MAX_ROW_HEIGHT;

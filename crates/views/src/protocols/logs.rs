@@ -95,6 +95,16 @@ pub struct Holders {
     pub suffices: bool,
 }
 
+/// What a leader believes about the log of a follower.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    pub follower: NodeId,
+    /// The last index that is known to match the leader's log.
+    pub match_index: u64,
+    /// The index of the next entry to send.
+    pub next_index: u64,
+}
+
 /// The logs of all nodes.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Logs {
@@ -107,6 +117,11 @@ pub struct Logs {
     pub lines: Vec<Line>,
     /// For each leader, the replica count on which its next commit depends.
     pub holders: Vec<Holders>,
+    pub progress: Vec<Progress>,
+    /// Whether two logs have different entries at some index.
+    pub differ: bool,
+    /// Whether an entry keeps its epoch for ever, as in Raft, so that equal logs have equal epochs.
+    pub has_terms: bool,
     /// Whether there are earlier commands than those in the first column.
     pub earlier: bool,
     /// How many commands are committed.

@@ -7,7 +7,9 @@
 //! scenario. Most then add *late messages*: a period of delays beyond the timeouts, which shows how the network model
 //! differs from a synchronous one. Some protocols also get a [prelude].
 
-use super::networks::{LateMessages, faults, opens_at, provoke_disagreement, round_down_to_ms, set_late_messages};
+use super::networks::{
+    LateMessages, faults, opens_at, provoke_disagreement, provoke_suspicion, round_down_to_ms, set_late_messages,
+};
 use super::prelude::{self, with_prelude, with_prelude_on_own_links};
 use super::{OPENING_US, Promise, Safety, paced_for_viewing};
 use consensus_protocols::erased::AnyProtocol;
@@ -70,6 +72,17 @@ pub fn first_run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Scenari
         Problem::Replication | Problem::Broadcast => next.opens_at_us = Some(OPENING_US),
     }
     with_prelude(with_faults(&next, scenario).unwrap_or(next))
+}
+
+/// Returns the run that opens when the visitor chooses a protocol: its [`first_run`], from its first election on.
+pub fn chosen_run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Scenario {
+    from_first_election(first_run(scenario, protocol))
+}
+
+/// Lets a log with a leader open at time zero, because protocols differ most in how they find that leader.
+pub fn from_first_election(scenario: Scenario) -> Scenario {
+    let has_leader = scenario.protocol.has_failover();
+    if has_leader && !has_faults(&scenario) { Scenario { opens_at_us: Some(0), ..scenario } } else { scenario }
 }
 
 /// Returns a scenario with the same protocol, variant and settings in another network model.
@@ -135,6 +148,7 @@ fn with_default_delays(mut scenario: Scenario) -> Scenario {
     let late = LateMessages::usual(&scenario);
     set_late_messages(&mut scenario, late);
     provoke_disagreement(&mut scenario);
+    provoke_suspicion(&mut scenario);
 
     match scenario.opens_at_us {
         None => scenario.opens_at_us = opens_at(&scenario),

@@ -14,7 +14,10 @@ pub mod words;
 
 pub use crate::network::promise::{Liveness, Lost, Needs, Promise, Safety};
 pub use crate::network::steps::{beyond_timeouts, destabilize, network_step, start_adversary, stop_adversary};
-pub use choices::{first_run, has_faults, resized, run_of, scenario_in_model, with_model, with_protocol};
+pub use choices::{
+    chosen_run, first_run, from_first_election, has_faults, resized, run_of, scenario_in_model, with_model,
+    with_protocol,
+};
 pub use families::Family;
 pub use networks::{LateMessages, MODELS, first_suspicion, insert_step, opens_at, set_late_messages, steps_with_times};
 
@@ -35,6 +38,13 @@ const MAX_DELAY_US: u64 = 36_000;
 /// The seed of the initial scenario. With this seed, commands do not overlap, and whenever the leader crashes, a single
 /// follower times out first.
 const SEED: u64 = 113;
+
+/// The protocols that the menu shows first, under their headings.
+pub const FEATURED: [(&str, &[&str]); 3] = [
+    ("A replicated log", &["raft", "multi-paxos", "zab", "vr"]),
+    ("One value", &["paxos"]),
+    ("FIFO, causal and total order", &["fifo", "causal", "sequencer"]),
+];
 
 /// Returns the scenario that the page shows on load: Raft on five nodes.
 pub fn opening() -> Scenario {

@@ -22,8 +22,12 @@ const STABLE_US: u64 = 50_000;
 const UNSTABLE_US: u64 = 1_000_000;
 /// How long playback starts before a violation, or before a follower wrongly suspects its leader, µs.
 const LEAD_IN_US: u64 = 150_000;
-/// How far a run is simulated in search of such a suspicion, µs.
+/// The interval in which such a suspicion is searched, µs. It begins early, so that the asynchronous network does not
+/// open with more commands than the synchronous one.
+const EARLIEST_SUSPICION_US: u64 = 700_000;
 const LATEST_SUSPICION_US: u64 = 8_000_000;
+/// The share of late messages from which [`provoke_suspicion`] gives up, in parts per million.
+const MAX_PROVOKING_SHARE_PPM: u32 = 20_000;
 /// How far a run is simulated in search of a disagreement, µs.
 const LATEST_DISAGREEMENT_US: u64 = 8_000_000;
 
@@ -140,6 +144,23 @@ pub(super) fn provoke_disagreement(scenario: &mut Scenario) {
     }
 }
 
+/// Doubles the share of late messages in an asynchronous log until a follower suspects its leader before the time at
+/// which the other networks open.
+pub(super) fn provoke_suspicion(scenario: &mut Scenario) {
+    // A replica of PBFT times out on commands, and not on its leader's silence.
+    let suspects = scenario.protocol.has_failover() && !scenario.protocol.tolerates_byzantine_faults();
+    if !suspects || scenario.network.model != Model::Asynchronous || scenario.nodes == 1 {
+        return;
+    }
+    while let Some(mut late) = LateMessages::of(scenario)
+        && late.lateness.share_ppm < MAX_PROVOKING_SHARE_PPM
+        && first_suspicion(scenario).is_none_or(|at| at > OPENS_AT_US)
+    {
+        late.lateness.share_ppm *= 2;
+        set_late_messages(scenario, Some(late));
+    }
+}
+
 /// Raises the share of late messages in steps of ten percentage points, up to 100%.
 fn raise_share_until_violation(scenario: &mut Scenario) {
     while let Some(mut late) = LateMessages::of(scenario)
@@ -186,7 +207,7 @@ pub(super) fn round_down_to_ms(us: u64) -> u64 {
     us / 1000 * 1000
 }
 
-/// Returns the first time from `OPENS_AT_US` on at which a follower times out although its leader is up, µs.
+/// Returns the first time from `EARLIEST_SUSPICION_US` on at which a follower times out although its leader is up, µs.
 pub fn first_suspicion(scenario: &Scenario) -> Option<u64> {
     let mut tracer = Tracer::new(Session::initial_world(Recording::new(scenario.clone())).ok()?);
     while tracer.world().now() < LATEST_SUSPICION_US {
@@ -194,7 +215,11 @@ pub fn first_suspicion(scenario: &Scenario) -> Option<u64> {
         let [old_leader, new_leader] = [before, after].map(|node| node.as_ref().and_then(|node| node.summary.leader));
         let still_leads = |leader: NodeId| leader != event.node && tracer.world().leadership(leader).is_some();
         let is_timeout = event.kind == EventKind::Fire;
-        if is_timeout && event.at >= OPENS_AT_US && old_leader != new_leader && old_leader.is_some_and(still_leads) {
+        if is_timeout
+            && event.at >= EARLIEST_SUSPICION_US
+            && old_leader != new_leader
+            && old_leader.is_some_and(still_leads)
+        {
             return Some(event.at);
         }
     }

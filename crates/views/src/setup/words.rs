@@ -41,11 +41,8 @@ pub fn promises(model: Model) -> [&'static str; 4] {
     }
 }
 
-/// Returns the label of the button that opens a scenario's description.
-pub fn about(title: &str) -> String {
-    format!("About “{title}”")
-}
-
+pub const OTHER_PROTOCOLS: &str = "Other protocols";
+pub const ABOUT: &str = "About";
 pub const STORY: &str = "What this scenario shows";
 pub const NO_LIMIT: &str = "no bound";
 pub const DOTS: &str = "Each dot is a message of a real run; its height is the delay.";

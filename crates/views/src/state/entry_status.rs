@@ -131,6 +131,12 @@ impl<'a> ClusterLogs<'a> {
         depends_on_prefix && index > self.last_chosen && log.entry(self.last_chosen).is_some_and(is_superseded)
     }
 
+    /// Returns whether two logs have different entries at an index.
+    pub(crate) fn differ_at(&self, index: u64) -> bool {
+        let mut entries = self.logs.iter().filter_map(|log| log.entry(index));
+        entries.next().is_some_and(|first| entries.any(|other| !self.identity.matches(first, other)))
+    }
+
     /// Returns whether two nodes have delivered different commands at an index.
     pub fn is_disputed(&self, index: u64) -> bool {
         let mut delivered = self.logs.iter().filter_map(|log| log.delivered(index));

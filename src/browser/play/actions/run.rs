@@ -105,7 +105,7 @@ pub(crate) fn follow_suggestion(cx: &AppContext, suggestion: &Try) {
         Try::RestoreRule => restore_rule(cx),
         Try::Protocol(id) => {
             if let Some(info) = registry::find(id) {
-                start_changed(cx, move |scenario| setup::first_run(scenario, info));
+                start_changed(cx, move |scenario| setup::chosen_run(scenario, info));
             }
         }
         Try::NextSeed => {

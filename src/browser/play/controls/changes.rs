@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Renders the buttons for the run line, which shows the run's name above the headline. An unchanged run has none.
 pub(crate) fn buttons(cx: &AppContext, run: &Run) -> Html {
-    let undo = undo(cx, run, "link");
+    let undo = undo(cx, run, "tool");
     let can_replay = changes::can_replay_faults(run);
     // The run of a slide must not be replaced.
     let can_start_again = changes::can_start_again(run) && run.options.can_start_again;
@@ -23,13 +23,13 @@ pub(crate) fn buttons(cx: &AppContext, run: &Run) -> Html {
             <div class="changes">
                 { undo }
                 if can_replay {
-                    <button type="button" class="link" id="replay-faults"
+                    <button type="button" class="tool" id="replay-faults"
                         onclick={click_handler(replay_faults)}>
                         { words::REPLAY }
                     </button>
                 }
                 if can_start_again {
-                    <button type="button" class="link" id="start-again" title={words::START_AGAIN_HINT}
+                    <button type="button" class="tool" id="start-again" title={words::START_AGAIN_HINT}
                         onclick={click_handler(start_again)}>{ words::START_AGAIN }</button>
                 }
             </div>

@@ -37,11 +37,6 @@ pub(crate) fn field(run: &Run, node: Option<NodeId>) -> Html {
     html! { <Field {node} {sides} example={input::example(run.world())} /> }
 }
 
-/// Renders the note that replaces the field for a protocol without commands, so that the buttons keep their positions.
-pub(crate) fn single_decision_note() -> Html {
-    html! { <p class="command single-decision">{ words::SINGLE_DECISION }</p> }
-}
-
 #[component]
 fn Field(FieldProps { node, example, sides }: &FieldProps) -> Html {
     let cx = use_app_context();

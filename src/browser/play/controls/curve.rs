@@ -23,9 +23,8 @@ const HEIGHT: f64 = 62.0;
 const MIN_WIDTH: f64 = 100.0;
 /// The y coordinate of the time axis. Its markers extend 7 px up and down, and labels stay outside that band.
 const AXIS_Y: f64 = 30.0;
-/// The highest point of the curve, without and with a label above it.
-const CURVE_TOP: f64 = 4.0;
-const LABELLED_CURVE_TOP: f64 = 15.0;
+/// The highest point of the curve, below its label.
+const CURVE_TOP: f64 = 15.0;
 /// How far the curve rises per command, unless it must be scaled down to fit.
 const MAX_STEP_HEIGHT: f64 = 2.2;
 /// The width of a character in a wide font, as a fraction of the font size.
@@ -42,7 +41,7 @@ pub(super) struct CurveProps {
     pub baseline: Option<(Rc<Baseline>, u64)>,
     /// Whether the Details switch is on, so that all ticks and markers have labels.
     pub is_detailed: bool,
-    /// Whether the stage is in view. It shows how much is committed, so the curve needs no count.
+    /// Whether the stage is in view. It shows how much is committed, so the cursor is labelled with the time.
     pub is_counted: bool,
     /// The global stabilisation time, if it is to be marked.
     pub gst: Option<u64>,
@@ -79,10 +78,10 @@ pub(super) fn Curve(
     let outage_text =
         last_outage.map(|outage| format!("; {}", words::last_outage_labels(*outage)[0])).unwrap_or_default();
     let count_label = words::count(story);
-    let shows_label = !is_counted;
-    let plot = Plot { data: story, earlier, axis, top: if shows_label { LABELLED_CURVE_TOP } else { CURVE_TOP } };
+    let label = if *is_counted { words::clock(story.now) } else { count_label.clone() };
+    let plot = Plot { data: story, earlier, axis, top: CURVE_TOP };
     let cursor = axis.x(story.now);
-    let LabelPlacement { anchor, label_x, label_y, cursor_top } = plot.place_cursor_label(&count_label);
+    let LabelPlacement { anchor, label_x, label_y, cursor_top } = plot.place_cursor_label(&label);
 
     let oninput = {
         let playback = playback.clone();
@@ -128,9 +127,7 @@ pub(super) fn Curve(
                     marks={story.marks.clone()} past_count={story.marks.partition_point(|mark| mark.at <= story.now)} />
                 <path class="now" d={format!("M{cursor:.1} {cursor_top}V{AXIS_Y}")} />
                 <circle class="now" cx={px(cursor)} cy={px(AXIS_Y)} r="5.5" />
-                if shows_label {
-                    <text class={classes!("count", anchor)} x={px(label_x)} y={px(label_y)}>{ &count_label }</text>
-                }
+                <text id="now" class={classes!("count", anchor)} x={px(label_x)} y={px(label_y)}>{ label }</text>
             </svg>
             <input id="scrub" type="range" min="0" max={(story.span / 1000).to_string()} step="1"
                 value={(story.now / 1000).to_string()} aria-label={words::SCRUB}

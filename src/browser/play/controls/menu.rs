@@ -15,7 +15,7 @@ use consensus_presentation::controls::menu::{Choice, Effect, Menu, Target};
 use consensus_protocols::protocol::NodeId;
 use consensus_views::geometry::Rect;
 use gloo::events::{EventListener, EventListenerOptions};
-use gloo::utils::{document, document_element};
+use gloo::utils::{document, document_element, window};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -83,7 +83,12 @@ fn Popup(PopupProps { opened, menu }: &PopupProps) -> Html {
     let element = use_node_ref();
     use_effect_with((opened.anchor, menu.clone()), {
         let element = element.clone();
-        move |(anchor, _)| element.cast::<Element>().iter().for_each(|popup| place(popup, *anchor))
+        move |&(anchor, _)| {
+            let place_popup = move || element.cast::<Element>().iter().for_each(|popup| place(popup, anchor));
+            place_popup();
+            let listener = EventListener::new(&window(), "resize", move |_| place_popup());
+            move || drop(listener)
+        }
     });
     use_effect_with(opened.anchor, {
         let (cx, element, opener) = (cx.clone(), element.clone(), opened.opener.clone());
@@ -135,12 +140,15 @@ fn byzantine_button(cx: &AppContext, run: &Run, node: NodeId) -> Option<Html> {
     }
 }
 
-/// Puts the pop-up to the right of `anchor`, or else to its left, and keeps it within the window.
+/// Puts the pop-up to the right of `anchor`, or else to its left. It stays within the window, and off the logs if it
+/// can.
 fn place(popup: &Element, anchor: Rect) {
     let root = document_element();
     let (window_width, window_height) = (f64::from(root.client_width()), f64::from(root.client_height()));
-    let space_on_right = window_width - anchor.right() - 2.0 * GAP;
     let space_on_left = anchor.x - 2.0 * GAP;
+    let logs = dom::find::<Element>(".rows :is(.list, .attempts)").map(|logs| logs.get_bounding_client_rect().x());
+    let can_spare_logs = |logs: &f64| space_on_left.max(logs - anchor.right() - 2.0 * GAP) >= MIN_WIDTH;
+    let space_on_right = logs.filter(can_spare_logs).unwrap_or(window_width) - anchor.right() - 2.0 * GAP;
     let is_on_right = space_on_right >= MIN_WIDTH.min(space_on_left);
     let space = if is_on_right { space_on_right } else { space_on_left };
     dom::set_style(popup, "max-width", &format!("{:.0}px", space.max(MIN_WIDTH)));

@@ -70,7 +70,7 @@ pub(crate) fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html
             </div>
             if !embed {
                 <nav class="closer" aria-label={words::CLOSER}>
-                    { changes::undo_without_run_line(cx, run, "link") }
+                    { changes::undo_without_run_line(cx, run, "tool") }
                     // A protocol written in JavaScript has no pseudocode; the editor shows its source.
                     if !consensus_views::state::origin::is_javascript(run.scenario.protocol) {
                         if run.options.has_run_line && state.layout.perspective.is_none() {
@@ -79,14 +79,14 @@ pub(crate) fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html
                             }
                             { network::panel_button(cx, state.layout.network, "tool") }
                         }
-                        <button type="button" class="link" id="algorithm" aria-expanded={shows_algorithm.to_string()}
+                        <button type="button" class="tool" id="algorithm" aria-expanded={shows_algorithm.to_string()}
                             onclick={toggle_algorithm}>{ algorithm_label }</button>
                     }
-                    <button type="button" class="link" id="history" aria-pressed={shows_diagram.to_string()}
+                    <button type="button" class="tool" id="history" aria-pressed={shows_diagram.to_string()}
                         onclick={toggle_diagram}>
                         { words::DIAGRAM }
                     </button>
-                    <button type="button" class="link" id="more"
+                    <button type="button" class="tool" id="more"
                         onclick={cx.on_with(Overlay::More, open_overlay)}>
                         { words::MORE }
                     </button>

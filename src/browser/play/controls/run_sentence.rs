@@ -107,7 +107,7 @@ pub(crate) fn RunSentence(props: &RunSentenceProps) -> Html {
                     <span class="ending">{ ending }</span>
                     // `watch` is the author's description of what to look for in the run.
                     if !scenario.watch.is_empty() {
-                        { " " }{ menu_button("story", words::about(&scenario.title), words::STORY, Overlay::Story) }
+                        { " " }{ menu_button("story", words::ABOUT.to_owned(), words::STORY, Overlay::Story) }
                     }
                 </p>
                 <div class="run-side">

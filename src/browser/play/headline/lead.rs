@@ -33,7 +33,8 @@ pub(super) fn Lead(LeadProps { headline, lang, has_fixed_height }: &LeadProps) -
     let closed = text_box.map_or_else(|| whole.clone(), |text_box| whole.within(text_box, READ_MORE));
     let has_more = closed != whole;
     let expanded = *is_open && has_more;
-    let cuts_first = (&closed.bold, &closed.detail) != (&whole.bold, &whole.detail);
+    let is_first_empty = closed.bold.is_empty() && closed.detail.is_empty() && !whole.status.is_empty();
+    let cuts_first = !is_first_empty && (&closed.bold, &closed.detail) != (&whole.bold, &whole.detail);
     let Brief { bold, detail, status } = if expanded { whole.clone() } else { closed };
     let rest =
         |shown: &str, all: &str| html! { if shown != all { <span class="hidden">{ &all[shown.len()..] }</span> } };

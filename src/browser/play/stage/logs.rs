@@ -13,6 +13,7 @@ use consensus_stage::entry_key::TileStyle;
 use consensus_stage::layout::{Part, Span};
 use consensus_stage::log_labels::{LogLabels, TagForm};
 use consensus_stage::words;
+use consensus_views::colour;
 use consensus_views::protocols::broadcast::words as broadcast_words;
 use consensus_views::protocols::logs::overview::Overview;
 use consensus_views::protocols::logs::{Cell as CellModel, EntryStyle, Holders, List as Model};
@@ -32,6 +33,7 @@ pub(crate) struct Table {
     /// `None` if the entries have no epochs.
     pub labels: Option<Rc<LogLabels>>,
     pub tags: Tags,
+    pub colours_by_term: bool,
     /// Whether new entries are animated.
     pub animates: bool,
 }
@@ -113,8 +115,9 @@ pub(crate) fn List(ListProps { list, table, holders, asked, twin, held_back }: &
         let identity = table.labels_for(cell).map(|labels| labels.describe(cell));
         let differs =
             if table.problem == Problem::Broadcast { overview.marks_delivery(list.node, index) } else { cell.differs };
+        let colour = if table.colours_by_term { Some(colour::of_term(cell.epoch)) } else { cell.colour };
         html! {
-            <Cell key={key(cell)} cell={CellModel { differs, ..cell.clone() }} {is_new} {tag} {identity}
+            <Cell key={key(cell)} cell={CellModel { differs, colour, ..cell.clone() }} {is_new} {tag} {identity}
                 holders={holders.filter(|holders| holders.position == index)} asked={asked.then_some(list.node)}
                 style={TileStyle::of(cell, Some(overview), table.detail)}
                 meaning={TileStyle::of(cell, Some(overview), Detail::ALL).label()} />
@@ -124,7 +127,7 @@ pub(crate) fn List(ListProps { list, table, holders, asked, twin, held_back }: &
         Part::Tile(column) => tile(column, span.first),
         Part::Segment(number) => html! {
             <Stripes key={format!("stripes-{number}")} log={log.clone()} segment={overview.segments[number]} {number}
-                width={span.width} problem={table.problem} />
+                width={span.width} problem={table.problem} colours_by_term={table.colours_by_term} />
         },
     };
     html! {

@@ -33,6 +33,9 @@ pub(super) fn render(board: &Board, cluster: &Cluster, twins: Option<&TwinStates
             <>for line in &board.commit_lines {
                 <Placed class={classes!("line", line.stands_still.then_some("still"))} area={line.area} />
             }</>
+            <>for marks in &board.progress {
+                <Placed class="match-index" area={marks.matched} /><Placed class="next-index" area={marks.next} />
+            }</>
             <>for note in &board.notes {
                 <Remark note={note.clone()} />
             }</>

@@ -46,17 +46,23 @@ impl PointerHandlers {
         })
     }
 
-    /// Returns a handler that completes a drag, describes the clicked entry or client, or opens a menu.
+    /// Returns a handler that completes a drag.
+    pub(super) fn on_release(&self) -> Callback<PointerEvent> {
+        let PointerHandlers { cx, shared, .. } = self.clone();
+        Callback::from(move |_| {
+            let Some(side) = shared.dragged_side() else { return };
+            shared.pointer.borrow_mut().press = None;
+            perform(&cx, Verb::Partition { groups: vec![side] });
+            resume_playback(&cx);
+        })
+    }
+
+    /// Returns a handler that describes the clicked entry or client, or opens a menu.
     pub(super) fn on_click(&self) -> Callback<MouseEvent> {
         let handlers = self.clone();
         Callback::from(move |event: MouseEvent| {
             let PointerHandlers { cx, shared, .. } = &handlers;
-            let side = shared.dragged_side();
             let press = shared.pointer.borrow_mut().press.take();
-            if let Some(side) = side {
-                perform(cx, Verb::Partition { groups: vec![side] });
-                return resume_playback(cx);
-            }
             if describe_clicked(cx, &event) {
                 return;
             }
@@ -76,6 +82,10 @@ impl PointerHandlers {
                 handlers.shared.pointer.borrow_mut().press = None;
             }
             handlers.hover(Some(&event));
+            // The drag may end outside the stage.
+            if let Some(rows) = handlers.rows.cast::<Element>().filter(|_| handlers.shared.dragged_side().is_some()) {
+                let _ = rows.set_pointer_capture(event.pointer_id());
+            }
         })
     }
 

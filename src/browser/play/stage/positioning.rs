@@ -89,6 +89,7 @@ pub fn use_sizes(stage: &NodeRef, board: &Board) {
         ("--usual-height", preferred_height),
         ("--most-height", max_height),
         ("--legend-height", board.legend.height),
+        ("--waves-width", board.legend.waves_width),
     ];
     use_lengths(stage, lengths);
 }

@@ -54,7 +54,7 @@ fn a_message_that_is_delayed_repeatedly_counts_once() {
     }
     let all = beats::between(player.session(), start..start + 3);
     let beat = all.iter().find(|beat| matches!(beat.claim, BeatClaim::Faults(_))).unwrap();
-    assert_eq!((beat.name.as_str(), beat.messages.len()), ("one message is delayed three times", 1));
+    assert_eq!((beat.name.as_str(), beat.messages.len()), ("a message is delayed", 1));
 }
 
 #[test]

@@ -214,7 +214,7 @@ fn every_ballot_and_every_drop_of_a_short_script_is_told() {
     ));
     let names = narrate(&session, 200).into_iter().map(|beat| beat.name);
     let names: Vec<String> = names.filter(|name| name.contains("proposes") || name.contains("dropped")).collect();
-    let dropped = "five messages are dropped";
+    let dropped = "messages are dropped";
     assert_eq!(names, ["n0 proposes “ash”", dropped, "n1 proposes “yew”", dropped, "n2 proposes “ash”", dropped]);
 }
 

@@ -46,8 +46,8 @@ impl Narrator<'_> {
                 (listed, "Every link carries messages again.".to_owned())
             }
             _ if all_are(EventKind::Cut) || all_are(EventKind::Join) => link_changes(faults),
-            _ if all_are(EventKind::Drop) => self.message_faults(faults, "dropped"),
-            _ if all_are(EventKind::Delay) => self.message_faults(faults, "delayed"),
+            _ if all_are(EventKind::Drop) => self.message_faults("dropped"),
+            _ if all_are(EventKind::Delay) => self.message_faults("delayed"),
             _ if all_are(EventKind::Pause) => {
                 let sentence = "{from} keep{s} {its} memory, but handle{s} no message and no timer for now.";
                 (placeholders.fill("{from} {is} paused"), placeholders.fill(sentence))
@@ -89,12 +89,9 @@ impl Narrator<'_> {
     }
 
     /// Returns the title and the text for messages that share a `fate`: "dropped" or "delayed".
-    fn message_faults(&self, faults: &[Fault], fate: &str) -> (String, String) {
-        let title = match (self.all_messages.len(), faults.len()) {
-            (1, 2) => format!("one message is {fate} twice"),
-            (1, times @ 3..) => format!("one message is {fate} {} times", number(times)),
-            (messages, _) => count(messages, &format!("message is {fate}"), &format!("messages are {fate}")),
-        };
+    fn message_faults(&self, fate: &str) -> (String, String) {
+        // Heartbeats and the like are not among them, so a count could be too low.
+        let title = format!("{} {fate}", if self.all_messages.len() == 1 { "a message is" } else { "messages are" });
         (title, self.affected_messages(fate))
     }
 

@@ -1,6 +1,5 @@
 //! Guides a new visitor through the faults of a replicated log, by choosing the button that the page suggests next.
 
-use super::suggestion::restarts;
 use super::{Suggestion, Try, words};
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_simulation::scenario::Verb;
@@ -14,7 +13,7 @@ const PARTITION_LESSON: &str = "two-leaders";
 /// The smallest cluster that can be split into a majority and a minority.
 const MIN_NODES_TO_PARTITION: usize = 3;
 
-/// Suggests the next step of a new visitor's tour: crash the leader, partition the network, restart the crashed nodes,
+/// Suggests the next step of a new visitor's tour: crash the leader, restart it, partition the network,
 /// and finally open other scenarios or a lesson.
 pub(super) fn suggestions(world: &World) -> Vec<Suggestion> {
     let node_count = usize::from(world.scenario().nodes);
@@ -31,11 +30,8 @@ pub(super) fn suggestions(world: &World) -> Vec<Suggestion> {
         return vec![Suggestion::act(label, [Verb::Crash { node: leader }])];
     }
 
-    if has_tried_crash && !has_tried_partition {
+    if has_tried_crash && !has_tried_partition && crashed.is_empty() {
         // The partition leaves the majority with a bare quorum, so every node must have recovered before it.
-        if crashed.iter().any(|node| world.cluster().would_recover(node)) {
-            return Vec::from_iter(Suggestion::restart(world));
-        }
         let live_members = world.up().intersection(world.members());
         if world.voters() != live_members {
             return Vec::new();
@@ -59,16 +55,14 @@ pub(super) fn suggestions(world: &World) -> Vec<Suggestion> {
     suggestions
 }
 
-/// Suggests restarting the crashed nodes and isolating `leader` in the largest minority that leaves the rest a quorum.
+/// Suggests isolating `leader` in the largest minority that leaves the rest a quorum.
 fn suggest_partition(world: &World, leader: NodeId) -> Suggestion {
     let node_count = usize::from(world.scenario().nodes);
-    let crashed = run::crashed(world);
     // A client that gets no answer tries the next node. Taking the leader's predecessors puts that one in the majority.
     let predecessors = (1..node_count).rev().map(|distance| NodeId(((leader.index() + distance) % node_count) as u8));
-    let live_predecessors = predecessors.filter(|node| !crashed.contains(*node));
     let minority_size = node_count - world.quorum();
-    let minority: NodeSet = std::iter::once(leader).chain(live_predecessors).take(minority_size).collect();
+    let minority: NodeSet = std::iter::once(leader).chain(predecessors).take(minority_size).collect();
     let majority = NodeSet::all(node_count).difference(minority);
     let partition = Verb::Partition { groups: vec![minority, majority] };
-    Suggestion::act(words::cut(crashed), restarts(crashed).chain([partition]))
+    Suggestion::act(words::CUT, [partition])
 }

@@ -1,6 +1,6 @@
 //! The menu of a message in flight.
 
-use super::{Choice, Effect, Menu, despite_tcp, words};
+use super::{Choice, Effect, Menu, Target, despite_tcp, words};
 use crate::player::Player;
 use consensus_narration::details::arrival::Obstacle;
 use consensus_narration::details::messages::{MessageLine, Messages};
@@ -14,6 +14,10 @@ pub(super) fn menu(player: &Player, id: u32) -> Option<Menu> {
     let world = player.session().world();
     let line = Messages::among(world, player.shown(), &[id]).pop()?;
     let mut choices = message_choices(player, &line);
+    if line.from != line.to {
+        let link = Target::Link(line.from.min(line.to), line.from.max(line.to));
+        choices.push(Choice::new(words::ITS_LINK, Effect::Open(link)));
+    }
     choices.push(Choice::new(words::LOOK_INSIDE, Effect::Inspect(Details::Message(id))));
     let note = Obstacle::of(world, &line).map_or_else(|| line.sentence.clone(), |obstacle| obstacle.explanation(&line));
     Some(Menu { note: Some(note), ..Menu::new(labels::message(line.kind, line.from, line.to), choices) })

@@ -7,6 +7,7 @@ pub(crate) const DELIVER_TO_IT: &str = "Deliver all to it";
 pub(crate) const DELIVER_ROUND: &str = "Deliver one round";
 pub(crate) const DROP_ALL: &str = "Drop all";
 pub(crate) const LOOK_INSIDE: &str = "Look inside";
+pub(crate) const ITS_LINK: &str = "Its link";
 pub(crate) const MORE: &str = "More actions";
 pub(crate) const SLOW_BY_A_SECOND: &str = "Slow it down by 1 s";
 pub(crate) const SET_CLOCK_BACK: &str = "Set its clock back by 200 ms";

@@ -64,6 +64,8 @@ impl Inspect for Raft {
         if let Role::Leader(leadership) = &self.role {
             let matched = |node: NodeId| (node, leadership.peers[node.index()].match_index.into());
             data.push(("matchIndex[]", Datum::Positions(self.peers().iter().map(matched).collect())));
+            let next = |node: NodeId| (node, leadership.peers[node.index()].next_index.into());
+            data.push(("nextIndex[]", Datum::Positions(self.peers().iter().map(next).collect())));
         }
         data
     }

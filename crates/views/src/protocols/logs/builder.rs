@@ -4,19 +4,19 @@
 mod selection;
 mod stripes;
 
-use super::{Cell, EntryStyle, Holders, Line, List, Logs};
+use super::{Cell, EntryStyle, Holders, Line, List, Logs, Progress};
 use crate::colour::Names;
 use crate::perspective::Perspective;
 use crate::protocols;
 use crate::protocols::broadcast::counterexample::Counterexample;
 use crate::state::cluster::{Cluster, Node, Side};
 use crate::state::deliveries::delivery;
-use crate::state::entry_status::{ClusterLogs, EntryStatus};
+use crate::state::entry_status::{ClusterLogs, EntryStatus, Identity};
 use crate::state::node_log::NodeLog;
 use crate::state::origin::keeps_chosen_entries;
 use crate::state::run;
 use crate::state::waiting::is_committed;
-use consensus_protocols::protocol::{Command, NodeId, NodeSet, Problem, Quorum};
+use consensus_protocols::protocol::{Command, Datum, NodeId, NodeSet, Problem, Quorum};
 use consensus_simulation::scenario::Scheduler;
 use consensus_simulation::simulation::World;
 use indexmap::IndexSet;
@@ -41,6 +41,8 @@ pub struct LogsBuilder<'a> {
     conflict: Option<u64>,
     /// The deliveries that show which order a broadcast does not keep.
     counterexample: Option<Counterexample>,
+    /// The indexes at which two logs have different entries.
+    differences: Vec<u64>,
 }
 
 impl<'a> LogsBuilder<'a> {
@@ -54,7 +56,7 @@ impl<'a> LogsBuilder<'a> {
         let searched = if may_conflict { cluster_logs.committed } else { 0 };
         let conflict = (1..=searched).find(|index| cluster_logs.is_disputed(*index));
         let may_have_counterexample = conflict.is_some() && perspective.viewer().is_none();
-        LogsBuilder {
+        let builder = LogsBuilder {
             world,
             cluster,
             committed_by_side: cluster.sides.iter().map(committed_on).collect(),
@@ -64,7 +66,9 @@ impl<'a> LogsBuilder<'a> {
             names: Names::new(world.values()),
             byzantine: if perspective.viewer().is_none() { world.byzantine_nodes() } else { NodeSet::default() },
             is_safe: keeps_chosen_entries(world),
-        }
+            differences: Vec::new(),
+        };
+        LogsBuilder { differences: builder.find_differences(), ..builder }
     }
 
     /// Builds the table with a column for each of these indexes, which are in ascending order.
@@ -80,10 +84,30 @@ impl<'a> LogsBuilder<'a> {
             lists: self.cluster.nodes.iter().map(row).collect(),
             lines: sides.map(|(side, committed)| self.commit_line(side, *committed, &columns)).collect(),
             holders: self.cluster_logs.logs.iter().filter_map(|log| self.holders(log)).collect(),
+            progress: self.progress(),
+            differ: !self.differences.is_empty(),
+            has_terms: protocols::identity(self.world.scenario().protocol) == Identity::EpochAndCommand,
             earlier: !columns.is_empty() && first_recent > self.first_tile(),
             confirmed: applied_counts.max().unwrap_or(0),
             columns,
         }
+    }
+
+    /// Returns what the newest leader believes about the logs of its followers, if its protocol tells that.
+    fn progress(&self) -> Vec<Progress> {
+        let epoch = |log: &&NodeLog<'_>| log.world.leadership(log.id).map(|leadership| leadership.epoch);
+        let Some(leader) = self.cluster_logs.logs.iter().max_by_key(epoch) else { return Vec::new() };
+        let data = leader.world.cluster().data(leader.id);
+        let variable = |name: &str| data.iter().find(|(other, _)| *other == name).map(|(_, datum)| datum);
+        let (Some(Datum::Positions(matched)), Some(Datum::Positions(next))) =
+            (variable("matchIndex[]"), variable("nextIndex[]"))
+        else {
+            return Vec::new();
+        };
+        let pairs = matched.iter().zip(next);
+        pairs
+            .map(|(&(follower, match_index), &(_, next_index))| Progress { follower, match_index, next_index })
+            .collect()
     }
 
     /// Returns whether a command has been applied, as far as the viewer knows.

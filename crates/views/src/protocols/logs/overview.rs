@@ -41,6 +41,7 @@ impl Segment {
 pub struct Stripe {
     /// The colour of its client, or `None` for a no-op.
     pub colour: Option<u8>,
+    pub epoch: u64,
     pub is_committed: bool,
 }
 

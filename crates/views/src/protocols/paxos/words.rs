@@ -4,10 +4,10 @@
 //! visualisation are here too.
 
 use super::attempts::{Acceptor, Attempt, Attempts, shows_decision};
-use crate::english::{count, nodes, number, quoted, upper};
+use crate::english::{count, number, quoted, upper};
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
-use consensus_protocols::protocol::{Datum, NodeId, NodeRole, NodeSet};
+use consensus_protocols::protocol::{Datum, NodeRole};
 use consensus_protocols::protocols::paxos::Paxos;
 use consensus_protocols::protocols::paxos::message::PaxosMessage;
 
@@ -143,11 +143,6 @@ pub fn outcome(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
         return (title, format!("{accepted} in one ballot. {decided}"));
     }
     let mut description = format!("{accepted}; a quorum is {}.", number(attempts.need));
-    let acceptors = NodeId::all(attempt.acceptors.len());
-    let missed: NodeSet = acceptors.filter(|node| attempt.acceptors[node.index()].missed_accept).collect();
-    if !missed.is_empty() {
-        description += &format!(" The Accept has not reached {}.", nodes(missed));
-    }
     if deciders > 0 {
         description += &format!(" {decided}");
     }

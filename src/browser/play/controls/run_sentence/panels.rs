@@ -88,35 +88,45 @@ fn card(
 
 pub(super) fn protocol_panel(cx: &AppContext, scenario: &Scenario) -> Html {
     let protocol = |info: &'static AnyProtocol| {
-        let change_scenario = move |scenario: &Scenario| setup::first_run(scenario, info);
+        let change_scenario = move |scenario: &Scenario| setup::chosen_run(scenario, info);
         let content = html! {
             <><b translate="no">{ info.title }</b><span>{ info.about }{ " " }{ protocols::view(info).in_practice }</span></>
         };
         card(cx, format!("protocol-{}", info.id), info.id == scenario.protocol.id, change_scenario, content)
     };
-    let group = |family: setup::Family| {
-        let class = format!("of-{}", family.protocols().count());
+    let group = |title: &str, members: Vec<&'static AnyProtocol>| {
         html! {
-            <div {class}>
-                <h3>{ family.title() }</h3><div class="cards">{ for family.protocols().map(protocol) }</div>
-            </div>
+            if !members.is_empty() {
+                <div class={format!("of-{}", members.len())}>
+                    <h3>{ title }</h3><div class="cards">{ for members.into_iter().map(protocol) }</div>
+                </div>
+            }
         }
     };
+    let is_featured = |protocol: &AnyProtocol| setup::FEATURED.iter().any(|(_, ids)| ids.contains(&protocol.id));
+    let featured =
+        setup::FEATURED.map(|(title, ids)| group(title, ids.iter().filter_map(|id| registry::find(id)).collect()));
+    let others = setup::Family::all()
+        .map(|family| group(family.title(), family.protocols().filter(|protocol| !is_featured(protocol)).collect()));
     html! {
         <Panel key="protocols" title={words::PROTOCOLS} links_to_map=true>
-            <div class="families">
-                { for setup::Family::all().map(group) }
-                <div class="of-1">
-                    <h3>{ workbench::words::YOURS }</h3>
-                    <div class="cards">
-                        <button type="button" class="card" id="protocol-own"
-                            aria-pressed={is_javascript(scenario.protocol).to_string()}
-                            onclick={cx.on(|cx| navigate(cx, workbench_destination(cx)))}>
-                            <b>{ workbench::words::WRITE }</b><span>{ workbench::words::ABOUT }</span>
-                        </button>
+            <div class="families">{ for featured }</div>
+            <details id="other-protocols" open={!is_featured(scenario.protocol)}>
+                <summary>{ words::OTHER_PROTOCOLS }</summary>
+                <div class="families">
+                    { for others }
+                    <div class="of-1">
+                        <h3>{ workbench::words::YOURS }</h3>
+                        <div class="cards">
+                            <button type="button" class="card" id="protocol-own"
+                                aria-pressed={is_javascript(scenario.protocol).to_string()}
+                                onclick={cx.on(|cx| navigate(cx, workbench_destination(cx)))}>
+                                <b>{ workbench::words::WRITE }</b><span>{ workbench::words::ABOUT }</span>
+                            </button>
+                        </div>
                     </div>
                 </div>
-            </div>
+            </details>
             <Terms text={registry::ALL.iter().map(|info| info.about).collect::<Vec<_>>().join(" ")} />
         </Panel>
     }

@@ -62,7 +62,7 @@ pub(crate) fn clause(change: &Change, snapshot: &Snapshot) -> String {
         Change::NoWinner(epochs) => match epochs[..] {
             [epoch] => format!("nobody wins {}\u{a0}{epoch}", cluster.epoch_word),
             [one, other] => format!("nobody wins {}s {one} and\u{a0}{other}", cluster.epoch_word),
-            _ => format!("{} elections fail", number(epochs.len())),
+            _ => format!("at least {} elections fail", number(epochs.len())),
         },
         Change::Skipped { epoch, primary } => {
             format!(

@@ -4,8 +4,10 @@ use super::LogsBuilder;
 use crate::protocols::logs::columns::{self, MIN_CAPACITY};
 use crate::state::entry_status::EntryStatus;
 use crate::state::node_log::NodeLog;
+use crate::state::run;
 use consensus_protocols::protocol::Command;
 use indexmap::IndexSet;
+use std::collections::BTreeSet;
 
 /// The number of entries of a log that are searched for a named command, or for an entry that will be replaced.
 const MAX_SEARCHED_ENTRIES: usize = 200;
@@ -38,7 +40,22 @@ impl LogsBuilder<'_> {
     fn marked_indexes(&self, named: &[u64]) -> Vec<u64> {
         let deliveries = self.counterexample.iter().flat_map(|counterexample| counterexample.deliveries);
         let marked = deliveries.map(|(_, index)| index).chain(self.conflict).chain(named.iter().copied());
+        let marked = marked.chain(self.differences.iter().copied());
         marked.collect::<IndexSet<u64>>().into_iter().collect()
+    }
+
+    /// Returns the indexes at which two logs have different entries. Those at which a log begins to differ come first.
+    pub(super) fn find_differences(&self) -> Vec<u64> {
+        if !run::is_log(self.world) {
+            return Vec::new();
+        }
+        let unsettled = |log: &NodeLog<'_>| (log.committed + 1..=log.last).take(MAX_SEARCHED_ENTRIES);
+        let mut logs = Vec::from_iter(self.cluster_logs.logs.iter().map(unsettled));
+        let differs = |index: &u64| self.cluster_logs.differ_at(*index);
+        let first = BTreeSet::from_iter(logs.iter_mut().filter_map(|indexes| indexes.find(differs)));
+        let later = BTreeSet::from_iter(logs.into_iter().flatten());
+        let all: IndexSet<u64> = first.into_iter().chain(later.into_iter().filter(differs)).collect();
+        all.into_iter().collect()
     }
 
     /// Returns the first index at which a log has `command`, among its recent entries.

@@ -19,7 +19,7 @@ struct Source<'a> {
     known: u64,
     entry: &'a dyn Fn(u64) -> Option<(LogEntry, EntryStatus)>,
     /// Works like `entry`, but is faster.
-    command: &'a dyn Fn(u64) -> Option<Command>,
+    without_status: &'a dyn Fn(u64) -> Option<LogEntry>,
 }
 
 impl Source<'_> {
@@ -55,11 +55,12 @@ impl LogsBuilder<'_> {
         let mut logs = Vec::new();
         for node in &self.cluster.nodes {
             let Some(log) = self.cluster_logs.log(node.id) else {
-                logs.push(read(Source { last: 0, known: 0, entry: &|_| None, command: &|_| None }));
+                logs.push(read(Source { last: 0, known: 0, entry: &|_| None, without_status: &|_| None }));
                 continue;
             };
             let entry = &|index| self.cluster_logs.entry(log, index);
-            let overview = read(Source { last: log.last, known: log.committed, entry, command: &|at| log.command(at) });
+            let overview =
+                read(Source { last: log.last, known: log.committed, entry, without_status: &|at| log.entry(at) });
             logs.push(LogOverview { behind: self.lag(log), ..overview });
         }
         // While all nodes deliver in one order, the columns connect the messages.
@@ -69,9 +70,9 @@ impl LogsBuilder<'_> {
         let second_twin = |node: NodeId| {
             let (twin, _) = self.world.cluster().second_summary(node)?;
             let entry = &|index| self.cluster_logs.second_twin_entry(node, &twin, index);
-            let command = &|index| Some(self.world.cluster().second_log_entry(node, index)?.command);
+            let without_status = &|index| self.world.cluster().second_log_entry(node, index);
             let known = twin.committed.min(self.world.max_delivered_index());
-            Some((node, Rc::new(read(Source { last: twin.last, known, entry, command }))))
+            Some((node, Rc::new(read(Source { last: twin.last, known, entry, without_status }))))
         };
         let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
         Overview {
@@ -87,9 +88,10 @@ impl LogsBuilder<'_> {
     /// Reads what a log has in the segments, and its entries at the `described` indexes.
     fn read(&self, source: &Source<'_>, segments: &[Segment], described: &[u64]) -> LogOverview {
         let stripe = |index: u64| {
-            let command = (source.command)(index)?;
+            let LogEntry { command, epoch, .. } = (source.without_status)(index)?;
             Some(Stripe {
                 colour: colour::colour(command, self.world.values()),
+                epoch,
                 is_committed: source.is_committed(index),
             })
         };
