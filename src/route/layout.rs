@@ -60,6 +60,7 @@ pub(crate) enum Dialog {
     Check,
     Settings,
     Networks,
+    Faults,
     Partition,
     Share,
     Figure,
@@ -67,10 +68,11 @@ pub(crate) enum Dialog {
     More,
 }
 
-const DIALOGS: [(Dialog, &str); 8] = [
+const DIALOGS: [(Dialog, &str); 9] = [
     (Dialog::Check, "check"),
     (Dialog::Settings, "settings"),
     (Dialog::Networks, "networks"),
+    (Dialog::Faults, "faults"),
     (Dialog::Partition, "partition"),
     (Dialog::Share, "share"),
     (Dialog::Figure, "figure"),

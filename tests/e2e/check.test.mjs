@@ -140,7 +140,7 @@ test("an adversary keeps Paxos undecided for more than 1,500 deliveries, and a s
 
   await openScenario(page, "paxos-adversary");
   await goTo(page, 1601);
-  await says(page.locator(".lead"), /nothing is decided/);
+  await says(page.locator(".lead"), /No node has decided/);
   const { hash } = await moment(page);
   await button(page, "Share").click();
   const link = new URL(await page.getByLabel("Link").inputValue()).hash;

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { pick } from "./choosers.mjs";
 import {
-  actOn, assertAccessible, assertQuiet, button, drawn, leaders, moment, nodes, open, playUntil, press, says, setUp, until,
+  actOn, assertAccessible, assertQuiet, button, drawn, leaders, moment, nodes, open, playUntil, press, says, setUp,
+  skipElection, until,
 } from "./lib.mjs";
 
 let stage;
@@ -30,14 +31,15 @@ async function assertLegible(control) {
 for (const [name, viewport] of Object.entries(WINDOWS)) {
   test(`on a ${name}, Undo names the last change, and Start again keeps the three choices`, async (t) => {
     const page = await visit(t, { viewport });
-    await pick(page, "protocol", "vr");
     await pick(page, "nodes", 3);
+    await pick(page, "protocol", "vr");
     const sentence = await page.locator(".run").innerText();
     const firstScreen = await moment(page);
     const others = ["#protocol", "#network", ".run-line", "#play", "#more"];
     const positions = await boxes(page, others);
     assert.equal(await button(page, /^(Undo|Start again)/).count(), 0);
 
+    await skipElection(page);
     const [primary] = await leaders(page);
     await button(page, "Crash the primary").click();
     await button(page, `Undo: crash n${primary}`).waitFor();
@@ -69,7 +71,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
     assertQuiet(page);
   });
 
-  test(`on a ${name}, the buttons keep their positions, and only PBFT starts with a Byzantine fault`, async (t) => {
+  test(`on a ${name}, the actions keep their row, and only PBFT starts with a Byzantine fault`, async (t) => {
     const page = await visit(t, { viewport });
     await page.locator("#protocol").click();
     const cards = page.locator(".card[id^=protocol-]:not(#protocol-own)");
@@ -77,40 +79,28 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
     const protocols = await cards.evaluateAll((all) => all.map(({ id }) => id.replace("protocol-", "")));
     assert(protocols.includes("raft") && protocols.includes("pbft"));
     await press(page, "Escape");
-    const placement = () =>
-      button(page, /unstable$/).evaluate((element) => {
-        const { x, top, width, height } = element.getBoundingClientRect();
-        return { x, top, width, height, row: element.parentElement.className, style: element.className };
-      });
-    const opening = await placement();
-    const rowStart = async () => (await page.locator(".headline > .try").boundingBox()).x;
-    const openingStart = await rowStart();
+    const rowTop = async () => (await page.locator("#add-fault").boundingBox()).y;
+    const openingTop = await rowTop();
     // FloodSet and its log choose the synchronous network, which cannot become unstable, so they come last.
     const needsSynchrony = (protocol) => protocol.startsWith("floodset");
     for (const protocol of protocols.toSorted((a, b) => needsSynchrony(a) - needsSynchrony(b))) {
       await pick(page, "protocol", protocol);
       await drawn(page);
-      if (needsSynchrony(protocol)) assert.equal(await button(page, /unstable$/).count(), 0, protocol);
-      else assert.deepEqual(await placement(), opening, protocol);
-      assert.equal(await rowStart(), openingStart, protocol);
+      assert.equal(await button(page, /unstable$/).count(), Number(!needsSynchrony(protocol)), protocol);
+      assert.equal(await rowTop(), openingTop, protocol);
       assert.equal(await page.locator("#lie-tool").count(), Number(protocol === "pbft"), protocol);
     }
     assertQuiet(page);
   });
 }
 
-test("one click that restarts a node and partitions the network is undone as one", async (t) => {
-  const page = await visit(t, { viewport: WINDOWS.phone });
+test("the button that restarts a node stays under the pointer when the election ends", async (t) => {
+  const page = await visit(t, { viewport: WINDOWS.laptop });
   await button(page, "Crash the leader").click();
   await press(page, ".");
+  const during = await button(page, "Restart n2").boundingBox();
   await playUntil(page, "a node is elected");
-  await button(page, /create a partition$/).click();
-  const undo = button(page, "Undo: restart n2 and partition");
-  await assertLegible(undo);
-  await undo.click();
-  await nodes(page, /^n2, crashed/).waitFor();
-  assert.equal(await page.locator(".wall").count(), 0);
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Undo: crash n2");
+  assert.deepEqual(await button(page, "Restart n2").boundingBox(), during);
 });
 
 test("a crash can be repaired during its beats, and a partition after a violation", async (t) => {
@@ -131,6 +121,7 @@ test("a crash can be repaired during its beats, and a partition after a violatio
 
 test("another protocol starts without the faults, and replays them on request", async (t) => {
   const page = await visit(t, { address: "?protocol=zab" });
+  await skipElection(page);
   await button(page, "Crash the leader").click();
   await pick(page, "protocol", "raft");
   const replay = button(page, "Replay the same faults");
@@ -147,9 +138,9 @@ test("another protocol starts without the faults, and replays them on request", 
   assertQuiet(page);
 });
 
-test("More explains the Byzantine fault, and the main screen takes it back", async (t) => {
+test("Add a fault explains the Byzantine fault, and the main screen takes it back", async (t) => {
   const page = await visit(t, { viewport: WINDOWS.phone });
-  await button(page, "More").click();
+  await button(page, "Add a fault").click();
   await page.getByText("The leader tells different nodes different things. Raft tolerates only crashes").waitFor();
   await button(page, "Make the leader lie (Byzantine fault)").click();
   await page.locator(".second-face").waitFor();

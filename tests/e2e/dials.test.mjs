@@ -36,7 +36,7 @@ test("a slow network stalls the log, growing timeouts revive it, and the next fa
   await drag(page, dial(page, "Delay"), 9 / 13);
   await reads(dial(page, "Delay"), "200 to 600 ms");
   await says(page.locator("#dial-delay-note"), /time before GST/);
-  await playUntilSays(page, page.locator(".headline"), /stalls.*Committed logs still agree/s);
+  await playUntilSays(page, page.locator(".headline"), /In a copy with .*progress resumed/);
   await button(page, "Let timeouts grow").click();
   await eventually(async () => assert.ok(await page.locator("#dial-growth").isChecked()));
   await playUntilSays(page, page.locator(".of-timeout"), /typical node, now .* s$/);

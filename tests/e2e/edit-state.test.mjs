@@ -24,7 +24,7 @@ async function visit(t, address) {
 const typed = (page) => page.locator("#position-text").inputValue();
 
 test("a moment of Raft opens as a position, and the back button leads to the run", async (t) => {
-  const page = await visit(t, "?protocol=raft");
+  const page = await visit(t, "");
   await leaders(page);
   await choose(page, EDIT);
   assert.match(await typed(page), /^raft\nn0:[^]*\nn4:[^]*\nleader n\d in term 1/);

@@ -69,11 +69,11 @@ test("a click on a link or a message opens its actions", async () => {
   const page = await openPaused();
   assert(await clickInPicture(page, /^Link between/));
   await button(actions(page), "Slow it down").click();
-  await says(page.locator(".lead"), /take 200 ms longer/);
+  await says(page.locator(".lead"), /The link n\d ↔ n\d is slow/);
   const message = /n\d → n\d$/;
   for (let i = 0; i < 20 && !(await clickInPicture(page, message)); i += 1) await press(page, ".", 3);
   await button(actions(page), "Drop it").click();
-  await says(page.locator(".lead"), /^One \w+ from n\d to n\d is lost/);
+  await headline(page, /is dropped/);
   // The same for all messages, by keyboard. The focus stays in the list.
   await openScenario(page, "raft-first-run");
   await choose(page, "Messages in flight");
@@ -323,12 +323,12 @@ test("three crashes stop five nodes: the page says why, and offers the smallest 
     await actOn(page, id, "Crash it");
     await nodes(page, new RegExp(`^n${id}, crashed`)).waitFor();
   }
-  await headline(page, /^No quorum: a command sent now cannot be committed/);
+  await says(page.locator("#status"), /A quorum is three, but at most two nodes can vote together/);
   await goTo(page, (await moment(page)).event + 150);
   await page.locator("#show-details").click();
   await page.getByText(/commands? waits?(, with a copy for each retry)?$/).first().waitFor();
   await page.getByRole("button", { name: /^Restart n\d$/ }).click();
-  await headline(page, /^(?!No quorum)/);
+  await says(page.locator("#status"), /^(?!.*A quorum is three, but)/);
   // With all nodes down, no term 0 is named.
   for (const id of [0, 1, 2, 3, 4]) {
     if ((await nodes(page, new RegExp(`^n${id}, crashed`)).count()) > 0) continue;

@@ -64,7 +64,7 @@ for (const fraction of DELAYS) {
   await delay.fill(String(Math.round(fraction * max)));
   await record(page, SECONDS.perDelay, frames);
 }
-await recordUntil(async () => /stalls/.test(await page.locator("h1").innerText()));
+await recordUntil(async () => /In a copy/.test(await page.locator("#status").innerText()));
 await record(page, SECONDS.stalled, frames);
 await delay.fill(calm);
 await record(page, SECONDS.resumed, frames);

@@ -214,13 +214,13 @@ test("the verdict of a practice question and that of a challenge are heard once"
 test("after the sequencer has crashed, Next ends with the cause of the stall", async (t) => {
   const page = await visit(t, { address: "?protocol=sequencer" });
   await button(page, "Crash the sequencer").click();
-  await hears(page, /^The sequencer n0 has crashed/);
+  await hears(page, /^n0 has crashed/);
   let heard;
   do {
     await button(page, "Next beat").click();
     heard = await hears(page, /./);
-  } while (/^n\d/.test(heard[0]));
-  assert.deepEqual(heard, [await headline(page, /^The sequencer n0 has crashed/), "The run is stalled until you change it."]);
+  } while (!heard.at(-1).startsWith("The run is stalled"));
+  assert.match(heard.join(" "), /Only n0 numbers the messages.*The run is stalled until you change it\.$/);
 });
 
 test("a right answer counts although the learner leaves before the verdict", async (t) => {

@@ -26,7 +26,6 @@ test("a reload keeps the run and the theme, and the browser's buttons lead from 
   await page.getByLabel("Colours").selectOption("dark");
   await other.locator("html[data-theme=dark]").waitFor();
   await other.close();
-  await says(page.getByRole("dialog"), /Language\s*English\. Your browser can translate the page/);
   await press(page, "Escape");
   const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const dark = await paper();

@@ -51,7 +51,8 @@ test("at 390 by 740, all rows show a committed entry after a crash of the leader
   const page = await open(stage, { viewport: { width: 390, height: 740 }, hasTouch: true, reducedMotion: "reduce" });
   await button(page, "Crash the leader").click();
   await playUntil(page, "a node is elected");
-  await page.locator("button.button", { hasText: /create a partition$/i }).click();
+  await button(page, "Restart n2").click();
+  await button(page, "Create a partition").click();
   await page.locator(".wall").waitFor();
   await playUntil(page, "a node is elected");
   await leaders(page, 2);

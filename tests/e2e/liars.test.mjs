@@ -1,7 +1,7 @@
 // A two-faced leader: one click forks Raft, and does not fork PBFT.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, button, choose, open, says, setUp, speed } from "./lib.mjs";
+import { addFault, assertAccessible, assertQuiet, button, eventually, open, says, setUp, skipElection, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -17,16 +17,17 @@ async function visit(t, query, options = {}) {
 
 async function lie(t, protocol) {
   const page = await visit(t, `protocol=${protocol}`);
+  await skipElection(page);
   await speed(page, "Real time");
-  await choose(page, /^Make the \w+ lie/);
-  await says(page.getByRole("heading", { name: /Byzantine/ }), /^n\d is Byzantine/);
+  await addFault(page, /^Make the \w+ lie/);
+  await says(page.locator("#status"), /n\d is Byzantine/);
   await button(page, /^Play/).first().click();
   return page;
 }
 
 test("a lying leader forks Raft, and the visitor can give its second face to one node only", async (t) => {
   const page = await lie(t, "raft");
-  await says(page.locator(".lead"), /are a quorum, and so are .*\sThey share no honest node/);
+  await says(page.locator(".lead"), /A guarantee is broken: State Machine Safety\. n2 is Byzantine/);
   // At the fork, each face stands with the nodes that hear it, and has their command.
   await page.locator(".unequal").waitFor();
   const rows = await page.locator(".lane").evaluateAll((lanes) =>
@@ -39,12 +40,13 @@ test("a lying leader forks Raft, and the visitor can give its second face to one
   await assertAccessible(page);
   await page.getByRole("radio", { name: "Copy 1" }).nth(2).check();
   await button(page, "Equivocate like this").click();
-  await says(page.locator(".lead"), /n\d, n\d and n\d hear one, and n\d the other/);
+  await eventually(async () => assert.equal(await page.locator(".role", { hasText: "copy 2" }).count(), 2));
   assertQuiet(page);
 });
 
 test("Undo takes back a lie, and then the crash before it", async (t) => {
   const page = await visit(t, "protocol=zab");
+  await skipElection(page);
   await speed(page, "Real time");
   await button(page, "Crash the leader").click();
   await page.locator(".down").waitFor();
@@ -62,9 +64,8 @@ test("Undo takes back a lie, and then the crash before it", async (t) => {
 });
 
 test("a phone takes back a lie", async (t) => {
-  const page = await visit(t, "protocol=raft", PHONE);
-  await page.locator("#more").click();
-  await page.locator("#lie").click();
+  const page = await visit(t, "", PHONE);
+  await addFault(page, /^Make the leader lie/);
   await page.locator(".second-face").waitFor();
   await button(page, "Undo: Byzantine fault").click();
   await page.locator(".second-face").waitFor({ state: "detached" });
@@ -95,7 +96,7 @@ test("a screen reader gets the votes of each replica", async (t) => {
 
 test("PBFT replaces a lying primary", async (t) => {
   const page = await lie(t, "pbft");
-  await says(page.locator(".lead"), /the logs cannot diverge.*has taken the lead from n0/);
+  await says(page.locator(".lead"), /n[1-9] leads view.*Any two quorums of \w+ share an honest node/s);
   await assertAccessible(page);
   assertQuiet(page);
 });

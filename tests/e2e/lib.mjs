@@ -265,8 +265,10 @@ const WAYS = {
   Map: ["Explore", "Map"], "Your material": ["Teach", "Your material"], Marking: ["Teach", "Marking"],
 };
 
-/** Clicks what a visitor can look at or do: a place or one of its tabs, a button on the page, or one under *More*. */
+/** Clicks what a visitor can look at or do: a place or one of its tabs, a button on the page, or one in a menu. */
 export async function choose(page, name) {
+  if (name === "Partition the network") return addFault(page, /^Choose a partition/);
+  if (name === "All settings") return page.locator("#nodes").click().then(() => button(page, name).click());
   if (Object.hasOwn(WAYS, name)) {
     // A phone folds the places into a menu.
     const menu = page.locator("#site-menu");
@@ -331,6 +333,9 @@ export async function playUntil(page, what) {
   await button(page, what).click();
   await button(page, /^Play/).first().waitFor();
 }
+
+/** Plays the first election of a log, which opens without a leader, and pauses once commands are committed. */
+export const skipElection = (page) => playUntil(page, "10 more commands are committed");
 
 /** Opens the run of a scenario file by its link. The file may be in the folder of broken variants. */
 export async function openScenario(page, stem) {

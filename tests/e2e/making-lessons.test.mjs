@@ -149,7 +149,7 @@ for (const width of [1440, 390]) {
     await enter(page, "Show: Slide 3");
     await headline(page, /^<img src=x/);
     assert.deepEqual(await moment(page), crash);
-    for (const name of [/times out/, /^Count the votes\.$/]) {
+    for (const name of [/times out/, /^Count the votes\./]) {
       const address = page.url();
       await press(page, "PageDown");
       await says(page.locator(".lead"), name);
@@ -158,7 +158,7 @@ for (const width of [1440, 390]) {
     }
     await page.reload();
     await headline(page, /^<img src=x/);
-    await says(page.locator(".lead"), /^Count the votes\.$/);
+    await says(page.locator(".lead"), /^Count the votes\./);
     await press(page, "PageDown");
     await says(page.locator(".lead"), /^n\d leads\./);
     await press(page, "PageDown");

@@ -37,7 +37,7 @@ async function saved(page, name) {
 /** Divides five nodes into groups of two, two and one. */
 async function partition(page) {
   const tool = page.locator("#partition-tool");
-  await ((await tool.isVisible()) ? tool.click() : choose(page, "More").then(() => page.locator("#partition").click()));
+  await ((await tool.isVisible()) ? tool.click() : choose(page, "Partition the network"));
   for (const [number, group] of [0, 0, 1, 1, 2].entries()) await page.locator(`input[name=group-${number}]`).nth(group).check();
   await page.locator("dialog .foot .button").click();
 }

@@ -23,6 +23,16 @@ async function committedAt(page, ms) {
   return (await clock(page)).committed;
 }
 
+/** Returns the hash of the run's first events, which does not depend on the moment at which the run opens. */
+const hashOfRun = (page) =>
+  page.evaluate(async () => {
+    const run = (await import(new URL("playground.js", document.baseURI).href)).Run.open(location.hash);
+    run.seek(300);
+    const { hash } = run;
+    run.free();
+    return hash;
+  });
+
 test("each pair is the same run, whichever is chosen first", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
   await pick(page, "nodes", 4);
@@ -37,15 +47,15 @@ test("each pair is the same run, whichever is chosen first", async () => {
       await pick(page, "network", network);
       const sentence = new RegExp(`^${title} on 4 nodes over an? ${model} network`);
       await says(page.locator(".run"), sentence);
-      const link = new URL(page.url()).hash;
+      const hash = await hashOfRun(page);
       await pick(page, "protocol", PROTOCOLS[(place + 1) % PROTOCOLS.length]);
       await pick(page, "network", network);
       await pick(page, "protocol", protocol);
       await says(page.locator(".run"), sentence);
       // Where no message is late, a newly chosen Paxos has no rival proposer.
       const isPlain = protocol === "paxos" && model === "synchronous";
-      assert.equal(new URL(page.url()).hash === link, !isPlain, `${protocol}, ${model}`);
-      hashes.add(link);
+      assert.equal((await hashOfRun(page)) === hash, !isPlain, `${protocol}, ${model}`);
+      hashes.add(hash);
       const outside = protocol.startsWith("floodset") ? network > 0 : [...LOGS, "paxos", "pbft"].includes(protocol) && network === 2;
       assert.equal(await page.locator("#outside").count(), Number(outside), `${protocol}, ${model}`);
       const warns = outside && protocol.startsWith("floodset");
@@ -87,8 +97,8 @@ test("Raft's log grows, stalls because of the network alone, and recovers", asyn
 test("a stall offers the replay that ends it, and Undo returns to the stall", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
   const cases = [
-    ["raft-votes", /“Election timeout” is 150 to 300 ms/, "Replay with longer timeouts"],
-    ["loss-called-lateness", /85 % of all messages are lost/, "Replay without loss"],
+    ["raft-votes", /At least \d+ terms have begun.*In a copy with/, "Replay with longer timeouts"],
+    ["loss-called-lateness", /The network loses 85 % of its packets/, "Replay without loss"],
   ];
   for (const [name, cause, label] of cases) {
     await openFile(page, readFileSync(new URL(`../../tests/integration/simulation/testdata/stalls/${name}.json`, import.meta.url), "utf8"));
@@ -98,7 +108,7 @@ test("a stall offers the replay that ends it, and Undo returns to the stall", as
     await speed(page, "10 times faster");
     await playUntil(page, ({ committed }) => committed > stalled.committed + 2);
     await button(page, /^Undo/).click();
-    await headline(page, /log stalls/);
+    await says(page.locator(".lead"), cause);
   }
   assertQuiet(page);
   await page.context().close();
@@ -224,7 +234,7 @@ test("one button changes the network, before and after a crash", async () => {
   await button(page, "Crash the leader").click();
   await button(page, "Start again").waitFor();
   assert.doesNotMatch(await page.locator(".run-line").innerText(), /Δ|clock|GST/);
-  await choose(page, "Make the network unstable");
+  await addFault(page, "Make the network unstable");
   await says(page.locator("#network-status"), /^unstable/);
   assert.equal(await button(page, /stabilise$/).count(), 1);
   assertQuiet(page);

@@ -1,6 +1,7 @@
 // The total order broadcasts without a leader: what each one survives, and its open work beside the lists.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { clock } from "./choosers.mjs";
 import { assertAccessible, assertQuiet, button, eventually, open, says, setUp, speed } from "./lib.mjs";
 
 let stage;
@@ -28,8 +29,11 @@ test("after one crash, each queue of Lamport's total order has an empty seat for
 });
 
 test("the FloodSet log goes on with one node, and the randomised log under the adversary", async (t) => {
-  await says((await play(t, "floodset-log-last-survivor")).locator(".lead"), /n4 goes on alone/);
-  const page = await play(t, "ben-or-log-adversary");
-  await says(page.locator(".lead"), /commands still commit/);
-  assertQuiet(page);
+  for (const [name, fault] of [["floodset-log-last-survivor", /n3 are down/], ["ben-or-log-adversary", /adversary/]]) {
+    const page = await play(t, name);
+    await says(page.locator(".lead"), fault);
+    const { committed } = await clock(page);
+    await eventually(async () => assert((await clock(page)).committed > committed, name));
+    assertQuiet(page);
+  }
 });

@@ -82,15 +82,16 @@ test("the suggestions lead from a crash to a new leader, a cut network and one t
   // A single event ends the telling of the election in beats.
   await press(page, ".");
   await playUntil(page, "a node is elected");
-  await headline(page, /^n\d leads now/);
+  await says(page.locator("#status"), /n\d leads term 2/);
   assert.notEqual((await leaders(page))[0], first);
-  await button(page, /create a partition$/).click();
+  await button(page, `Restart n${first}`).click();
+  await button(page, "Create a partition").click();
   await playUntil(page, "a node is elected");
   await page.getByText(/^stuck at \d+/).waitFor();
   await page.getByText("no message passes").first().waitFor();
   await page.getByText(/: no quorum$/).first().waitFor();
   await page.getByText(/: a quorum$/).first().waitFor();
-  await headline(page, /^n\d and n\d both lead. Only n\d reaches a quorum/);
+  await says(page.locator("#status"), /n\d leads term \d\. n\d leads term \d\./);
   await leaders(page, 2);
   await button(page, "Heal the network").first().click();
   await page.getByText("no message passes").waitFor({ state: "detached" });
@@ -183,6 +184,7 @@ test("protocol, nodes and network are chosen in two clicks each", async () => {
   const page = await openPaused();
   const pick = async (present, next, sentence) => {
     await button(run(page), present).click();
+    if (present === "Raft") await page.getByText("Other protocols").click();
     await page.getByRole("dialog").locator("button").and(page.getByRole("button", { name: next })).click();
     await says(run(page), sentence);
     await page.getByRole("dialog").waitFor({ state: "detached" });

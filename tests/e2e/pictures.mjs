@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { crc32, deflateSync } from "node:zlib";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
-import { anchor, button, drawn, runCli, headline, loaded, open, press, setUp, until } from "./lib.mjs";
+import { anchor, button, choose, drawn, runCli, headline, loaded, open, press, setUp, until } from "./lib.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 
@@ -12,6 +12,7 @@ const at = (scenario, ms) => runCli("link", scenario, "--at-ms", String(ms)).tri
 
 /** Crashes the leader, and opens the editor of the challenge that this run gives. */
 async function makeChallenge(page) {
+  await choose(page, "Your material");
   await button(page, "Make homework, a lesson or slides from a run").click();
   await button(page, "Crash the leader").first().click();
   await button(page, "Turn this run into a challenge").click();

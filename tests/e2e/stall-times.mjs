@@ -12,7 +12,7 @@ async function measure(stalledAtMs) {
   const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
   const lead = () => document.querySelector(".headline .lead").textContent;
   // In every run below, the cause is a round trip that is longer than the timeout.
-  const isExplained = () => lead().includes("A round trip takes");
+  const isExplained = () => lead().includes("In a copy");
   const scrub = (ms) => Object.assign(document.querySelector("#scrub"), { value: ms }).dispatchEvent(new Event("input", { bubbles: true }));
   scrub(2000);
   do await frame();

@@ -42,8 +42,9 @@ const isPositionPossible = async () => (await import("./playground.js")).positio
 test("the picture before the program is that of the opening run, and no other address shows it", async (t) => {
   const page = await without(t, built, "first.wasm", "", { reducedMotion: "reduce" });
   await page.locator(".first-picture").waitFor();
-  const texts = () => Promise.all([".top nav", ".run", "h1", ".lead"].map((it) => page.locator(it).first().textContent()));
-  const before = (await texts()).map((text) => text.trim());
+  const text = async (selector) => (await page.locator(selector).first().textContent()).trim();
+  const texts = () => Promise.all([".top nav", ".run", "h1", ".lead"].map(text));
+  const before = await texts();
   const rows = await page.locator(".first-picture p").evaluateAll((all) => all.map((row) => [...row.children].map((it) => it.textContent)));
   const leader = await page.locator(".first-picture .first b").innerText();
   const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.flatMap((it) => Object.values(it.getBoundingClientRect().toJSON())));

@@ -1,7 +1,7 @@
 // The page while the browser translates it, as Chrome and Edge do. The translator of these tests can only shout.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertQuiet, headline, leaders, nodes, open, record, setUp, speed } from "./lib.mjs";
+import { assertQuiet, headline, leaders, nodes, open, record, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -46,9 +46,10 @@ for (const keeps of [false, true]) {
     await shown(({ title }) => (keeps ? /has crashed/i : /HAS CRASHED/).test(title));
     await nodes(page, /crashed/).waitFor();
     await speed(page, "REAL TIME");
-    await headline(page, /leads now/i);
-    await press(/create a partition$/i);
-    await headline(page, /both lead/i);
+    await says(page.locator("#status"), /leads term 2/i);
+    await press(/^restart n2$/i);
+    await press(/^create a partition$/i);
+    await leaders(page, 2);
     await press(/^heal the network$/i);
     await leaders(page);
     await page.getByRole("link", { name: /^explore$/i }).click();

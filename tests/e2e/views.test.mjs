@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, inspect, node, open, openFile, openScenario, press, setUp, until,
+  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, inspect, node, open, openFile, openScenario, press, says, setUp,
+  until,
 } from "./lib.mjs";
 
 let stage;
@@ -123,9 +124,9 @@ test("in a window of 1280 by 720 a decision is seen on all five nodes", async ()
   const page = await open(stage, { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
   await button(page, "Raft").click();
   await page.locator("#protocol-paxos").click();
-  await beatsUntil(page, page.getByRole("heading", { name: /^(All five decided|The run ends)/ }));
+  await beatsUntil(page, page.locator("#status", { hasText: /decided/ }).filter({ hasNotText: "No node" }));
   await press(page, "End");
-  await headline(page, /^All five decided/);
+  await says(page.locator("#status"), /n4 have decided/);
   const { y } = await page.locator(".clock").boundingBox();
   const last = await node(page, 4).boundingBox();
   assert(last.y + last.height < y, `n4 ends at ${last.y + last.height}, and the bar begins at ${y}`);
@@ -134,7 +135,7 @@ test("in a window of 1280 by 720 a decision is seen on all five nodes", async ()
 
 test("on a projector nothing is smaller than 20 px", async () => {
   const page = await open(stage, { reducedMotion: "reduce", viewport: { width: 1280, height: 720 }, address: "?view=lecture" });
-  for (const next of ["Crash the leader", /create a partition$/, "Heal the network"]) {
+  for (const next of ["Crash the leader", "Restart n2", "Create a partition", "Heal the network"]) {
     const { smallest, smallestText } = await counts(page);
     assert(smallest >= 20, `${smallest} px: ${smallestText}`);
     await assertAccessible(page);

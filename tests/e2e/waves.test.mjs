@@ -54,7 +54,7 @@ test("on a phone, the headline is in sight again after the panel of a node was c
   await page.waitForFunction(() => scrollY > 0);
   await page.locator("#close-details").click();
   await actOn(page, 1, "Crash it");
-  await says(page.locator("h1"), /Without n1/);
+  await says(page.locator("h1"), /^n1 has crashed/);
   await page.waitForFunction(() => scrollY === 0);
   assertQuiet(page);
   await page.context().close();

@@ -209,7 +209,7 @@ fn repair(cx: &AppContext, controls: &Controls) -> Html {
 }
 
 /// Renders the Byzantine fault tool if the protocol tolerates such faults or the run has one. Otherwise the tool is
-/// only in the *More* dialog.
+/// only under *Add a fault*.
 fn byzantine_tool(cx: &AppContext, run: &Run) -> Option<Html> {
     let is_relevant = {
         let scenario = run.session().scenario();

@@ -65,3 +65,14 @@ fn the_ring_grows_once_when_the_visitor_takes_over() {
     }
     assert!(after > before + 100.0, "{before}, {after}");
 }
+
+#[test]
+fn one_long_command_hardly_widens_the_tiles() {
+    let mut player = player("raft");
+    let before = frame(&mut player, LAPTOP).board.sizes.column;
+    let node = leader(&player);
+    perform(&mut player, Verb::ProposeOnce { node, value: "abcdefghijklmnopqrstuvwx".to_owned() });
+    play(&mut player, 40);
+    let after = frame(&mut player, LAPTOP).board.sizes.column;
+    assert!(after < 1.5 * before, "{before}, {after}");
+}

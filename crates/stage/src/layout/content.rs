@@ -341,7 +341,11 @@ impl<'a> Content<'a> {
             let one_line = one_line || (self.shows_network() && relative_width(name) <= MAX_UNWRAPPED_NAME_WIDTH);
             if one_line { relative_width(name) } else { wrapped_widths.fold(relative_width(name), f64::min) }
         };
-        self.names().into_iter().map(min_width).fold(self.earlier_name, f64::max).min(MAX_NAME_WIDTH)
+        let names = self.names();
+        // One long name must not widen the many short ones of the workload's clients.
+        let max_width =
+            if names.iter().any(|name| is_of_client(name)) { MAX_UNWRAPPED_NAME_WIDTH } else { MAX_NAME_WIDTH };
+        names.into_iter().map(min_width).fold(self.earlier_name, f64::max).min(max_width)
     }
 
     /// Returns the nodes in row order, grouped by their side of the partition.

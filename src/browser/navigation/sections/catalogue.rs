@@ -108,8 +108,8 @@ fn play_features() -> Vec<Feature> {
         Feature::searchable(
             Play,
             "Make the leader lie (Byzantine fault)",
-            dialog_route(Dialog::More),
-            "In a log with a leader, make the leader tell different nodes different things. The button is under More.",
+            dialog_route(Dialog::Faults),
+            "In a log with a leader, make the leader tell different nodes different things.",
             "byzantine equivocate equivocation liar lie two-faced",
         ),
         Feature::searchable(
@@ -138,7 +138,7 @@ fn play_features() -> Vec<Feature> {
             "Colours",
             dialog_route(Dialog::More),
             "Choose the light or the dark colour scheme, under More.",
-            "theme mode colors language licences",
+            "theme mode colors licences",
         ),
         Feature::searchable(
             Play,

@@ -71,6 +71,7 @@ fn open_dialog(cx: &AppContext, dialog: Dialog) {
         Dialog::Check => open_overlay(cx, Overlay::Check),
         Dialog::Settings => open_overlay(cx, Overlay::Settings),
         Dialog::Networks => open_overlay(cx, Overlay::Models),
+        Dialog::Faults => open_overlay(cx, Overlay::Faults),
         Dialog::Partition => open_overlay(cx, Overlay::Partition),
         Dialog::Figure => open_overlay(cx, Overlay::Figure(figure::Request::default())),
         Dialog::Keys => open_overlay(cx, Overlay::Keys),
