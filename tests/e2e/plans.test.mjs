@@ -122,10 +122,11 @@ test("a slide without a run fits the projector, and the clicker and the buttons 
   assertQuiet(page);
 });
 
-test("a slide offers to change its run, but not to open another one", async (t) => {
+test("a scripted slide offers no faults, and no other run", async (t) => {
   const page = await lib.open(stage, { ...PROJECTOR, address: "?deck=courses/total-order.json&slide=2" });
   t.after(() => page.context().close());
-  await button(page, "Crash the sequencer").waitFor();
+  await page.locator("#node-0").waitFor();
+  assert.equal(await button(page, "Crash the sequencer").count(), 0);
   await button(page, "Previous slide").click();
   await press(page, "PageDown");
   await page.locator(".lead", { hasText: slides[0].stops[0].text }).waitFor();

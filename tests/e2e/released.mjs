@@ -11,7 +11,7 @@ import { call, frameOf } from "./notes.mjs";
  */
 async function shown(page, file) {
   const at = await moment(page);
-  const texts = await page.locator("h1, .slide-caption, .lead").allInnerTexts();
+  const texts = (await page.locator("h1, .slide-caption, .lead").allInnerTexts()).flatMap((text) => text.split("\n"));
   return { ...at, texts: texts.filter((text) => text && file.includes(JSON.stringify(text))) };
 }
 

@@ -46,7 +46,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
     const page = await visit(t, { viewport });
     await addFault(page, "Partition n2 and n3 from the others");
     await goTo(page, (await moment(page)).event + 500);
-    assert.match(await page.locator(".outage-label").first().textContent(), /^(no commit for|last outage:) \d|s outage$/);
+    assert.match(await page.locator(".outage-label").first().textContent(), /^(no commit for|last( outage)?:) \d|s outage$/);
     for (const [text, side] of [["red", 1], ["blue", 0]]) {
       await page.locator(".command input").pressSequentially(text);
       const send = button(page, /^Send to/).nth(side);

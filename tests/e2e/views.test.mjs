@@ -2,8 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
-  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, inspect, node, open, openFile, openScenario, press, says, setUp,
-  until,
+  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, inspect, node, open, openFile, openScenario, press, setUp, until,
 } from "./lib.mjs";
 
 let stage;
@@ -124,9 +123,7 @@ test("in a window of 1280 by 720 a decision is seen on all five nodes", async ()
   const page = await open(stage, { reducedMotion: "reduce", viewport: { width: 1280, height: 720 } });
   await button(page, "Raft").click();
   await page.locator("#protocol-paxos").click();
-  await beatsUntil(page, page.locator("#status", { hasText: /decided/ }).filter({ hasNotText: "No node" }));
-  await press(page, "End");
-  await says(page.locator("#status"), /n4 have decided/);
+  await beatsUntil(page, page.locator("#status", { hasText: /n3 and n4 have decided/ }));
   const { y } = await page.locator(".clock").boundingBox();
   const last = await node(page, 4).boundingBox();
   assert(last.y + last.height < y, `n4 ends at ${last.y + last.height}, and the bar begins at ${y}`);

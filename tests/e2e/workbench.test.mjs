@@ -31,6 +31,7 @@ test("only a visitor who opens the workbench downloads the editor and the interp
   // The service worker fetches ahead, too.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
   assert.deepEqual(fetched(), []);
+  await page.getByText("Other protocols").click();
   await button(page, /^Write a protocol/).click();
   await editor(page).waitFor();
   assert(["editor.js", "interpreter.wasm"].every((name) => fetched().some((path) => path.endsWith(name))));
