@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertQuiet, button, drawn, eventually, headline, nodes, open, says, setUp } from "./lib.mjs";
+import { assertQuiet, button, drawn, eventually, nodes, open, says, setUp } from "./lib.mjs";
 
 /** @import { Page } from "playwright-core" */
 

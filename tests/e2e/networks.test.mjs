@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { IS_QUICK } from "./effort.mjs";
 import { clock, pick, playUntil } from "./choosers.mjs";
-import { actOn, addFault, assertAccessible, assertQuiet, button, choose, details, drawn, eventually, headline, open, openFile, says, setUp, speed } from "./lib.mjs";
+import { actOn, addFault, assertAccessible, assertQuiet, button, choose, details, drawn, eventually, open, openFile, says, setUp, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));

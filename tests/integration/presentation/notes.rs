@@ -176,7 +176,7 @@ fn captions_give_way_when_the_reader_changes_the_run_and_return_with_the_origina
     let mut player = captioned("election");
     let original = player.session().recording();
     player.act(Action::Step(Verb::Crash { node: NodeId(1) }));
-    assert!(player.captions().is_empty() && player.view().headline.suggestions.first().is_some());
+    assert!(player.captions().is_empty() && !player.view().headline.suggestions.is_empty());
     player.open(original).unwrap();
     assert_eq!(player.captions(), captions("election"));
 }

@@ -190,7 +190,7 @@ fn every_slide_announces_its_beginning_and_each_stop_once() {
             assert_eq!(page.render(), [""; 0], "{beginning:?}: on the way to stop {stop}");
             page.player.pause();
             let (news, beat) = (page.render().join(" "), page.player.beat().unwrap().clone());
-            let is_named = news.starts_with(&beat.title()) || news.starts_with(&page.player.view().headline.top_line());
+            let is_named = news.starts_with(&beat.title()) || news.starts_with(page.player.view().headline.top_line());
             assert!(is_named && page.render().is_empty() && stop < 400, "{beginning:?}: {news} at {beat:?}");
         }
     }

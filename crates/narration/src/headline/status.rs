@@ -96,7 +96,7 @@ fn chosen(attempts: &Attempts) -> Option<Observation> {
 
 /// Names the proposer of the latest ballot with a value, if it has had to give up its own.
 fn adopted(attempts: &Attempts) -> Option<Observation> {
-    let attempt = attempts.shown().filter(|attempt| attempt.proposes.is_some()).last()?;
+    let attempt = attempts.shown().rfind(|attempt| attempt.proposes.is_some())?;
     let (wanted, value) = (attempt.wanted.as_ref()?.text.to_string(), attempt.proposes.as_ref()?.text.to_string());
     attempt.adopted_other_value().then_some(Observation::Adopted { proposer: attempt.proposer, wanted, value })
 }

@@ -101,8 +101,8 @@ impl Narrator {
         self.story.known()[..self.reached].last()
     }
 
-    /// Returns whether an automatic narration should continue. After a fault, it ends once a leader is elected, and shows a folded
-    /// beat only if something new follows it.
+    /// Returns whether an automatic narration should continue. After a fault, it ends once a leader is elected,
+    /// and shows a folded beat only if something new follows it.
     fn should_continue(&mut self) -> bool {
         if self.haste.is_some() {
             return self.reached < self.limit;

@@ -62,7 +62,8 @@ fn of_nodes(world: &World) -> Vec<Fault> {
     let max_drift_ppm = network.config().drift_ppm;
     let drifts = |node: &NodeId| world.clock(*node, 0).is_some_and(|(_, ppm)| ppm.unsigned_abs() > max_drift_ppm);
     let started: NodeSet = nodes(world).filter(|node| world.started(*node)).collect();
-    let kinds: [(NodeSet, fn(NodeSet) -> Fault); 6] = [
+    type NodeFault = fn(NodeSet) -> Fault;
+    let kinds: [(NodeSet, NodeFault); 6] = [
         (started.difference(world.up()), Fault::Down),
         (world.up().difference(world.running()), Fault::Paused),
         (world.wiped(), Fault::LostDisk),
