@@ -1,7 +1,7 @@
 //! Reads the facts of one moment of a run, in each protocol's own terms.
 //!
 //! [`state`] reads them from the simulation, and [`protocols`] adds each protocol's terminology and visualisation.
-//! [`claims`] are testable statements about a run, and [`setup`] builds the scenarios that the page's menus offer.
+//! [`setup`] builds the scenarios that the page's menus offer.
 //!
 //! This crate is internal and can change in any release. Use `consensus-presentation`.
 

@@ -1,5 +1,5 @@
 //! The headline is the text above the nodes. Its first line tells the [latest beat](crate::beats::latest), and its
-//! second line is the [`status`]. Buttons below them suggest what to try next.
+//! second line is the status. Buttons below them suggest what to try next.
 
 pub mod brief;
 pub mod program;
