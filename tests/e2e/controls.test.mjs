@@ -112,7 +112,7 @@ test("a crash can be repaired during its beats, and a partition after a violatio
 
   await pick(page, "protocol", "floodset-log");
   await actOn(page, 4, "Cut it off");
-  await playUntil(page, /a guarantee is broken/);
+  await playUntil(page, "a guarantee is broken");
   await says(page.locator(".headline"), /A guarantee is broken/);
   await button(page, "Heal the network").click();
   await button(page, "Undo: heal").waitFor();

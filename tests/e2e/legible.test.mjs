@@ -149,6 +149,9 @@ describe("no text of a run that is told by hand is cut off or overprinted", { co
           await check(`step ${step}`, isLaptop);
           await actAtRandom(page, pick);
         }
+        await page.locator("#show-details").dispatchEvent("click");
+        await check("Details", isLaptop);
+        await page.locator("#show-details").dispatchEvent("click");
         for (const panel of PANELS) {
           await choose(page, panel);
           await check(panel, isLaptop);

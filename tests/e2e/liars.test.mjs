@@ -1,7 +1,7 @@
 // A two-faced leader: one click forks Raft, and does not fork PBFT.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addFault, assertAccessible, assertQuiet, button, eventually, open, says, setUp, skipElection, speed } from "./lib.mjs";
+import { addFault, assertAccessible, assertQuiet, button, eventually, open, playUntil, says, setUp, skipElection, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -74,8 +74,7 @@ test("a phone takes back a lie", async (t) => {
 
 test("on a phone, the two long suggestions after a fork stay below the clock, beside a notice too", async (t) => {
   const page = await visit(t, "scenario=pbft-majority-quorum", PHONE);
-  await page.locator("#more").click();
-  await button(page, /a guarantee is broken/).click();
+  await playUntil(page, "a guarantee is broken");
   await says(page.locator(".notice"), /^Stopped/);
   await button(page, "Step through the equivocation").waitFor();
   const clock = await page.locator(".clock").boundingBox();

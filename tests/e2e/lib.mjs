@@ -330,7 +330,8 @@ export const speed = (page, label) => page.getByLabel("Speed", { exact: true }).
 /** Plays the run until something happens, as in "a node is elected". */
 export async function playUntil(page, what) {
   await button(page, "More").click();
-  await button(page, what).click();
+  await page.getByRole("combobox", { name: "Play until" }).selectOption(what);
+  await button(page, "Play until").click();
   await button(page, /^Play/).first().waitFor();
 }
 

@@ -286,7 +286,7 @@ test("a course's headings, practice sets, slides and handout have its language",
   await visit("?lessons=week.json&deck=course:1");
   await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
   await lib.press(page, "PageDown");
-  await page.locator(".lead :lang(de)", { hasText: slide.stops[0].text }).waitFor();
+  await page.locator(".lead :lang(de)", { hasText: slide.stops[0].text }).first().waitFor();
   await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
   await button(page, "Next slide").click();
   await page.locator(".lead:lang(en)").waitFor();

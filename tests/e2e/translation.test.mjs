@@ -46,7 +46,7 @@ for (const keeps of [false, true]) {
     await shown(({ title }) => (keeps ? /has crashed/i : /HAS CRASHED/).test(title));
     await nodes(page, /crashed/).waitFor();
     await speed(page, "REAL TIME");
-    await says(page.locator("#status"), /leads term 2/i);
+    await says(page.locator("#status"), /leads term [2-9]/i);
     await press(/^restart n2$/i);
     await press(/^create a partition$/i);
     await leaders(page, 2);

@@ -77,11 +77,6 @@ impl LogLabels {
         let tag = self.tag(cell, TagForm::Full);
         format!("{} {}, {tag}", self.index_word, cell.position)
     }
-
-    /// Returns the legend's explanation of the tags.
-    pub(crate) fn hint(&self) -> String {
-        format!("tag on an entry: its {}", if self.has_zxids() { "zxid or epoch" } else { self.epoch_word })
-    }
 }
 
 fn epoch_starts(world: &World, logs: &Logs) -> BTreeMap<u64, u64> {

@@ -271,8 +271,6 @@ pub(crate) fn merge_labels<'a>(labels: impl Iterator<Item = (NodeId, &'a str)>) 
 
 /// Explains a [`tally`].
 pub(crate) const PROGRESS: &str = "underline: matchIndex, ▲ nextIndex";
-pub(crate) const COLOUR_OF_TERM: &str = "one colour for each term";
-pub(crate) const TALLY: &str = "●●○: answers towards a quorum";
 
 /// Formats the progress towards a quorum, as in "●●○ 2 of 3". The dots are omitted for larger quorums, to save space.
 pub(crate) fn tally(have: usize, need: usize) -> String {

@@ -10,8 +10,12 @@ use indexmap::IndexMap;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The number of colours in the style sheet, `own-0` to `own-5`.
+/// The number of colours of commands, `own-0` to `own-5` in the style sheet.
 pub const COLOURS: u32 = 6;
+/// The size of the whole palette, in which two more colours serve only for terms.
+pub const PALETTE_SIZE: usize = 8;
+/// All colours but white, which would look like an entry that is not committed.
+const TERM_COLOURS: [u8; 7] = [0, 1, 2, 3, 4, 6, 7];
 
 /// Assignments such as "x = 5" alternate between these colours, which the three default clients do not use.
 const ASSIGNMENT_COLOURS: [u8; 2] = [3, 4];
@@ -72,7 +76,7 @@ pub fn of_text(text: &str) -> u8 {
 
 /// Returns the colour of a term's entries. It depends only on the term, so a new term never recolours the others.
 pub fn of_term(term: u64) -> u8 {
-    (term.saturating_sub(1) % u64::from(COLOURS)) as u8
+    TERM_COLOURS[(term.saturating_sub(1) % TERM_COLOURS.len() as u64) as usize]
 }
 
 /// Returns whether a text is the name of a colour, and so must not be drawn in another one.

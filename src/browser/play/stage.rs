@@ -28,7 +28,7 @@ use crate::browser::navigation::state::Tool;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::run::use_run;
-use columns::use_name_width;
+use columns::use_name_widths;
 use consensus_narration::command::CommandView;
 use consensus_presentation::controls::menu::Target;
 use consensus_protocols::protocol::{NodeId, Problem};
@@ -249,7 +249,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
             { diagram.clone() }
             if diagram.is_none() && props.detail.shows(Topic::MessageNames) {
-                <waves::Waves labels={report.waves.clone()} has_two_lines={shows_everything} />
+                <waves::Waves labels={report.waves.clone()} />
             }
             { headings(picture) }
             <div class="board" ref={rows}>
@@ -291,13 +291,12 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 #[hook]
 fn use_board(content: Content<'_>, room: Room, playing: bool) -> Rc<Board> {
     let run = use_run();
-    let (earlier_name, had_long_names) = use_name_width(&content, room.width);
+    let earlier_names = use_name_widths(&content, room.width);
     let recent = use_mut_ref(legend::RecentEntries::default);
     let earlier_entries = recent.borrow_mut().entries(playing, &run.scenario);
     // The new binding has a lifetime that is short enough to borrow these entries.
     let mut content = content;
-    content.earlier_name = earlier_name;
-    content.had_long_names = had_long_names;
+    content.earlier_names = earlier_names;
     content.earlier_entries = &earlier_entries;
     let board = Board::of(&content, room);
     if playing {

@@ -53,8 +53,7 @@ pub(crate) fn More() -> Html {
     html! {
         <Dialog  title={words::MORE}>
             { feature_list(cx, &run, state) }
-            <h3>{ words::UNTIL }</h3>
-            { goal_list(cx, problem) }
+            <GoalMenu {problem} />
             if problem != Problem::Broadcast {
                 <label class="check">
                     <input type="checkbox" id="ahead" checked={play.lookahead.is_some()} onchange={on_lookahead} />
@@ -121,21 +120,35 @@ fn feature_list(cx: &AppContext, run: &Run, state: &ScreenState) -> Html {
     }
 }
 
-/// Renders the buttons that run the simulation until it reaches a goal.
-fn goal_list(cx: &AppContext, problem: Problem) -> Html {
-    let goal_item = |goal: Goal| {
-        let onclick = cx.on_with(goal, |cx, goal| {
-            close_overlay(cx);
-            Playback::of(cx).change(|player| player.run_until(goal));
-        });
-        html! { <li><button type="button" {onclick}>{ timeline::words::goal(goal, problem) }</button></li> }
-    };
+#[derive(PartialEq, Properties)]
+struct GoalMenuProps {
+    problem: Problem,
+}
+
+/// Renders the form that runs the simulation until it reaches a goal.
+#[component]
+fn GoalMenu(&GoalMenuProps { problem }: &GoalMenuProps) -> Html {
+    let cx = &use_app_context();
     // Single-value consensus decides once, so it can never reach a goal of several deliveries.
     let is_offered =
         |goal: &Goal| problem != Problem::Consensus || !matches!(goal, Goal::Delivered(count) if *count > 1);
-
+    let goals = Vec::from_iter(GOALS.into_iter().filter(is_offered));
+    let selected = use_state(|| 0);
+    let onclick = cx.on_with(goals[*selected], |cx, goal| {
+        close_overlay(cx);
+        Playback::of(cx).change(|player| player.run_until(goal));
+    });
+    let option = |(index, goal): (usize, &Goal)| {
+        html! { <option selected={index == *selected}>{ timeline::words::goal(*goal, problem) }</option> }
+    };
+    let options = Vec::from_iter(goals.iter().enumerate().map(option));
     html! {
-        <ul class="action-list">{ for GOALS.into_iter().filter(is_offered).map(goal_item) }</ul>
+        <p class="row">
+            <button type="button" class="tool" id="until" {onclick}>{ words::UNTIL }</button>
+            <select aria-labelledby="until" onchange={move |event| selected.set(dom::selected_index(&event))}>
+                { for options }
+            </select>
+        </p>
     }
 }
 

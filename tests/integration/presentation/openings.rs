@@ -33,7 +33,9 @@ fn a_chosen_log_tells_its_election_and_commits_within_15_seconds() {
         restarted.run_to(1_000_000);
         assert!(restarted.act(Action::Step(Verb::Crash { node: NodeId(1) })));
         changes::start_again(&mut restarted).unwrap();
-        for mut player in [choose(id), restarted] {
+        let mut resized = choose(id);
+        changes::start_changed(&mut resized, |scenario| setup::resized(scenario, 3)).unwrap();
+        for mut player in [choose(id), restarted, resized] {
             assert_eq!((player.shown(), player.session().world().leaderships().len()), (0, 0), "{id}");
             let mut claims = Vec::new();
             watch(&mut player, 15, |player| claims.extend(player.beat().map(|beat| beat.claim.clone())));

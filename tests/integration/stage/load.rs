@@ -7,7 +7,7 @@ use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Model, Scenario, Verb};
 use consensus_stage::detail::Detail;
 use consensus_stage::evidence::Evidence;
-use consensus_stage::layout::{Content, Layout, NoteKind, Room, layout};
+use consensus_stage::layout::{Content, Layout, NameWidths, NoteKind, Room, layout};
 use consensus_stage::links::Links;
 use consensus_stage::log_labels::{LogLabels, TagForm};
 use consensus_stage::signs::Glyph;
@@ -52,7 +52,7 @@ pub(crate) fn frame_with(player: &mut Player, (width, height): (f64, f64), detai
 /// Works like [`frame_with`], in a room that may have a side panel.
 pub(crate) fn frame_in(player: &mut Player, room: Room, detail: Option<Detail>) -> Layout {
     // The layout tells the view how many columns it has room for.
-    let mut earlier_name = 0.0;
+    let mut earlier_names = NameWidths::default();
     loop {
         let view = player.view();
         let (commands, overview) = (player.commands(), player.overview());
@@ -78,12 +78,12 @@ pub(crate) fn frame_in(player: &mut Player, room: Room, detail: Option<Detail>) 
         content.overview = Some(&overview);
         content.detail = detail.unwrap_or_else(|| player.detail(&view, ""));
         content.fits_window = !content.detail.shows_everything();
-        content.earlier_name = earlier_name;
+        content.earlier_names = earlier_names;
         let layout = layout(&content, &traffic, room);
         if !player.set_options(|options| options.columns = layout.board.sizes.columns) {
             return layout;
         }
-        earlier_name = content.name_width();
+        earlier_names = content.name_widths();
     }
 }
 

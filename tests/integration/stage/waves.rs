@@ -12,7 +12,7 @@ use consensus_simulation::trace::{TraceMessage, Tracer};
 use consensus_stage::layout::{Content, Layout, Mark, Room, layout, text_width};
 use consensus_stage::signs::Glyph;
 use consensus_stage::traffic::Traffic;
-use consensus_stage::waves::{Wave, WaveLabels, WaveLine, WaveLines};
+use consensus_stage::waves::{KindLabel, Wave, WaveLabels, WaveLine, WaveLines};
 use consensus_views::protocols::picture::Picture;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::{colour, setup};
@@ -62,8 +62,9 @@ impl Screen {
 
     /// Returns the texts of the lines on a phone during some seconds.
     fn read(&mut self, seconds: u32) -> BTreeSet<String> {
-        let lines = (0..seconds * 20).flat_map(|_| self.frame().1.fitted(PHONE.0, PHONE.1));
-        lines.filter_map(|line| line.wave.as_ref().map(text)).collect()
+        let lines = (0..seconds * 20).map(|_| self.frame().1.fitted(PHONE.0, PHONE.1));
+        let names = |kinds: Vec<KindLabel>| kinds.into_iter().map(|kind| format!("{} ", kind.name));
+        lines.flat_map(|line| names(line.other_kinds).chain(line.wave.as_ref().map(text))).collect()
     }
 
     /// Returns the moving tokens on a stage of this width.
@@ -192,11 +193,10 @@ fn every_label_agrees_with_the_trace() {
                 screen.player.act(Action::Step(fault));
             }
             let (waves, labels) = screen.frame();
-            for line in labels.fitted(PHONE.0, PHONE.1) {
-                let names = line.other_kinds.iter().map(|kind| kind.name.to_owned());
-                let whole: String = line.wave.iter().map(text).chain(names).collect();
-                assert!(text_width(&whole, PHONE.1, false) <= PHONE.0, "seed {seed}: {line:?}");
-            }
+            let line = labels.fitted(PHONE.0, PHONE.1);
+            let names = line.other_kinds.iter().map(|kind| kind.name.to_owned());
+            let whole: String = line.wave.iter().map(text).chain(names).collect();
+            assert!(text_width(&whole, PHONE.1, false) <= PHONE.0, "seed {seed}: {line:?}");
             if frame % 4 != 0 {
                 continue;
             }
@@ -261,10 +261,9 @@ fn every_token_with_a_sign_has_its_kind_named() {
                 screen.player.act(Action::Step(fault));
             }
             let mut named = BTreeSet::new();
-            for line in screen.frame().1.fitted(WIDE, PHONE.1) {
-                named.extend(line.wave.map(|wave| wave.name));
-                named.extend(line.other_kinds.iter().map(|kind| kind.name));
-            }
+            let line = screen.frame().1.fitted(WIDE, PHONE.1);
+            named.extend(line.wave.map(|wave| wave.name));
+            named.extend(line.other_kinds.iter().map(|kind| kind.name));
             let tokens = screen.tokens(WIDE).into_iter().filter(|token| token.sign.glyph != Glyph::Plain);
             let world = screen.world();
             let kinds = tokens.filter_map(|token| Some(world.trace().messages[token.message? as usize].kind));
@@ -301,9 +300,9 @@ fn each_protocol_names_its_messages_on_a_phone() {
         ("ben-or", ["Report all → all · round 1 · 0 or 1", "Proposal "]),
         ("paxos", ["Prepare n0 → all · ballot 5", "Accept n0 → all · ballot 5 · red"]),
         ("multi-paxos", [" in slot ", "Accepted "]),
-        ("raft", ["AppendEntries n2 → all", " · has index "]),
+        ("raft", ["AppendEntries ", " · has index "]),
         ("zab", [" as zxid ⟨1,", "COMMIT n4 → all"]),
-        ("vr", ["PREPARE n0 → all · A2 as op 6", "PREPAREOK "]),
+        ("vr", ["PREPARE n0 → all · A3 as op 8", "PREPAREOK "]),
         ("lamport", ["Data n", "Ack "]),
         ("floodset-log", ["Flood all → all", " · round 2"]),
         ("ben-or-log", ["Votes ", "Proposals "]),

@@ -2,7 +2,7 @@
 //! page's light theme.
 
 use crate::drawing::{Ink, Style};
-use consensus_views::colour::COLOURS;
+use consensus_views::colour::PALETTE_SIZE;
 
 /// The opacity of a faint shape.
 pub const FAINT: f64 = 0.35;
@@ -14,13 +14,15 @@ const PALE_GREY: &str = "#e4e0d6";
 
 /// The pale and the full variant of each client's colour. White is drawn grey, because an empty cell has a meaning of
 /// its own.
-const CLIENT_COLOURS: [(&str, &str); COLOURS as usize] = [
+const CLIENT_COLOURS: [(&str, &str); PALETTE_SIZE] = [
     ("#a8d8f3", "#2178a8"),
     ("#f6cf80", "#9a6700"),
     ("#8ad0ba", "#0b7a5b"),
     ("#efe58a", "#7a7005"),
     ("#f6b9b6", "#a52a45"),
     (PALE_GREY, "#6b675d"),
+    ("#cfc0f2", "#6346b4"),
+    ("#bcc7d1", "#4a5c6d"),
 ];
 
 /// Returns the colour of an ink, as `#rrggbb`.

@@ -409,7 +409,7 @@ impl<'a> Bands<'a> {
     fn place_unequal_sign(&mut self, y: f64, sizes: &Sizes) {
         let conflict = self.spans.iter().find(|span| Some(span.first) == self.content.conflict());
         let size = self.line_height();
-        self.unequal = conflict.map(|span| Rect::new(span.left + (sizes.column - size) / 2.0, y, size, size));
+        self.unequal = conflict.map(|span| Rect::new(span.left + (span.width - size) / 2.0, y, size, size));
     }
 
     /// Says once above the ring what is wrong with all links, in the first of two lines that has space.

@@ -86,7 +86,7 @@ impl Board {
         if content.shows_entries() {
             let no_stripes = Overview::default();
             let overview = content.overview.unwrap_or(&no_stripes);
-            bands.spans = scale::spans(&content.logs.columns, overview, &sizes, sizes.log_width(room));
+            bands.spans = scale::spans(content, overview, &sizes, sizes.log_width(room));
         }
 
         let RowStack { mut rows, work, tray, bottom } =

@@ -10,7 +10,6 @@ use crate::evidence::{Evidence, Fact};
 use crate::inboxes::Inboxes;
 use crate::links::Links;
 use crate::log_labels::LogLabels;
-use crate::words::is_of_client;
 use consensus_narration::command::CommandView;
 use consensus_narration::command::client::Client;
 use consensus_protocols::protocol::{NodeId, Problem};
@@ -18,22 +17,16 @@ use consensus_simulation::sorting::CompactSort;
 use consensus_views::colour;
 use consensus_views::protocols::broadcast::held_back::HeldBack;
 use consensus_views::protocols::logs::overview::{LogOverview, Overview};
-use consensus_views::protocols::logs::{Cell, Logs};
+use consensus_views::protocols::logs::{Cell, List, Logs};
 use consensus_views::protocols::picture::Picture;
 use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::state::cluster::{Cluster, Node};
 use consensus_views::state::violation::BrokenGuarantee;
-use consensus_views::text;
+use std::rc::Rc;
 
 /// The maximum number of nodes for which the rows are tall enough to show text.
 pub const NAMED: usize = 9;
-
-/// The maximum width of a command's name, as a multiple of the font size. Longer names are truncated.
-const MAX_NAME_WIDTH: f64 = 12.0;
-
-/// The maximum width of a name that stays on one line below its entry's term, as a multiple of the font size.
-const MAX_UNWRAPPED_NAME_WIDTH: f64 = 3.7;
 
 /// What is folded away to make the rows fit into a low window. Each level includes the earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,6 +36,19 @@ pub(super) enum Folding {
     Work,
     /// Only the first side of a partition has labels.
     SideLabels,
+}
+
+/// The space that the names of the commands need. The widths are multiples of the font size.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct NameWidths {
+    /// The width of the widest name that fits an ordinary column.
+    pub short: f64,
+    /// The width of the widest name.
+    pub widest: f64,
+    /// The number of columns with a name that does not fit an ordinary one.
+    pub wide_columns: u64,
+    /// Whether a name needs the whole height of its entry.
+    pub has_long_names: bool,
 }
 
 /// What the stage shows.
@@ -71,10 +77,8 @@ pub struct Content<'a> {
     pub numbered: bool,
     /// Whether the space–time diagram replaces the moving messages.
     pub unrolled: bool,
-    /// A recent result of [`Content::name_width`]. It is a lower bound, which keeps the column width steady.
-    pub earlier_name: f64,
-    /// A recent result of [`Content::has_long_names`], for the same purpose.
-    pub had_long_names: bool,
+    /// A recent result of [`Content::name_widths`]. It is a lower bound, which keeps the columns steady.
+    pub earlier_names: NameWidths,
     /// Recently shown legend entries, which are kept so that the legend does not flicker.
     pub earlier_entries: &'a [Entry],
     /// The labels of the columns and the entries. An exported figure has none here, because it draws its own.
@@ -117,8 +121,7 @@ impl<'a> Content<'a> {
             bets: &[],
             numbered: false,
             unrolled: false,
-            earlier_name: 0.0,
-            had_long_names: false,
+            earlier_names: NameWidths::default(),
             earlier_entries: &[],
             labels: None,
             fits_window: false,
@@ -185,11 +188,15 @@ impl<'a> Content<'a> {
         self.cluster.nodes.len() > NAMED
     }
 
-    /// Returns the visible log cells of all nodes, including those of second twins.
-    pub(super) fn cells(&self) -> impl Iterator<Item = &'a Cell> + use<'a> {
+    /// Returns the visible logs of all nodes, including those of second twins.
+    pub(super) fn lists(&self) -> impl Iterator<Item = &'a Rc<List>> + use<'a> {
         let lists = if self.shows_entries() { &self.logs.lists[..] } else { &[] };
         let second = self.twins_with_rows().into_iter().flat_map(|twins| &twins.second).map(|twin| &twin.list);
-        lists.iter().chain(second).flat_map(|list| list.cells.iter().flatten())
+        lists.iter().chain(second)
+    }
+
+    pub(super) fn cells(&self) -> impl Iterator<Item = &'a Cell> + use<'a> {
+        self.lists().flat_map(|list| list.cells.iter().flatten())
     }
 
     /// Returns the twins if they get separate rows. They do not in the space–time diagram, which has one line per node.
@@ -266,12 +273,6 @@ impl<'a> Content<'a> {
         self.has_tall_entries() || (self.shows_terms() && !self.has_long_names())
     }
 
-    /// Returns whether a command's name needs the whole height of its entry.
-    pub fn has_long_names(&self) -> bool {
-        let is_long = |cell: &Cell| !is_of_client(&cell.text) && relative_width(&cell.text) > MAX_UNWRAPPED_NAME_WIDTH;
-        self.had_long_names || self.cells().any(is_long)
-    }
-
     /// Returns the workload's clients that the stage has space for. A client that has sent nothing yet is `None`.
     pub(super) fn workload(&self, is_compact: bool) -> &'a [Option<Client>] {
         let is_gutter_taken = self.cluster.manual || self.shows_spacetime_diagram() || self.is_large_cluster();
@@ -320,34 +321,6 @@ impl<'a> Content<'a> {
         evidence.facts(node).iter().copied().filter(is_shown).collect()
     }
 
-    /// Returns the distinct names of the visible commands, sorted.
-    pub fn names(&self) -> Vec<&'a str> {
-        let mut names: Vec<&str> = self.cells().map(|cell| &*cell.text).filter(|name| !name.is_empty()).collect();
-        let held_back = self.cluster.nodes.iter().filter_map(|node| self.held_back_by(node.id));
-        names.extend(held_back.flat_map(|held| held.missing.iter().chain(&held.messages)).map(|name| &*name.text));
-        names.compact_sort();
-        names.dedup();
-        names
-    }
-
-    /// Returns the width of the widest command name, as a multiple of the font size. A name of several words may wrap
-    /// onto two lines, unless the entry's term needs one of them.
-    pub fn name_width(&self) -> f64 {
-        let one_line = self.has_unwrapped_names();
-        let min_width = |name: &str| {
-            let wrapped_widths =
-                name.match_indices(' ').map(|(at, _)| relative_width(&name[..at]).max(relative_width(&name[at + 1..])));
-            // The rows of a ring cannot grow to make space for a second line.
-            let one_line = one_line || (self.shows_network() && relative_width(name) <= MAX_UNWRAPPED_NAME_WIDTH);
-            if one_line { relative_width(name) } else { wrapped_widths.fold(relative_width(name), f64::min) }
-        };
-        let names = self.names();
-        // One long name must not widen the many short ones of the workload's clients.
-        let max_width =
-            if names.iter().any(|name| is_of_client(name)) { MAX_UNWRAPPED_NAME_WIDTH } else { MAX_NAME_WIDTH };
-        names.into_iter().map(min_width).fold(self.earlier_name, f64::max).min(max_width)
-    }
-
     /// Returns the nodes in row order, grouped by their side of the partition.
     pub(super) fn groups(&self) -> Vec<Vec<NodeId>> {
         let mut groups: Vec<Vec<NodeId>> = self.cluster.sides.iter().map(|side| side.nodes.iter().collect()).collect();
@@ -356,12 +329,6 @@ impl<'a> Content<'a> {
         }
         groups
     }
-}
-
-/// Returns the width of a name as a multiple of the font size.
-fn relative_width(name: &str) -> f64 {
-    // Measure in a large font, because widths are rounded up to whole pixels.
-    text::bold(100.0).width(name) / 100.0
 }
 
 /// The order of the rows from top to bottom, which puts each twin next to the nodes that hear it.

@@ -1,5 +1,5 @@
-//! Places the waiting messages of a ring. Each is a card on its lane, as near to its receiver as there is space. The
-//! messages that find no space form a *pile* beside their receiver, which opens their list.
+//! Places the waiting messages of a ring. Each is a card on its lane, as near to its receiver as there is space, or
+//! else beside the receiver. The messages that find no space form a *pile* there, which opens their list.
 
 use super::cards::{Card, CardBuilder, Detail, Inbox};
 use super::content::Content;
@@ -104,7 +104,7 @@ impl Placer<'_> {
         for (node, queue) in nodes().zip(&queues) {
             let pile = self.style.pile.filter(|_| !queue.is_empty()).map(|height| self.pile(queue, false, height));
             reserved.push(match pile {
-                Some(pile) => Some(self.claim_beside(node, pile.area)?),
+                Some(pile) => Some(self.claim_button(node, pile.area)?),
                 None => None,
             });
         }
@@ -113,7 +113,7 @@ impl Placer<'_> {
             let has_pile = inbox.cards.iter().any(|card| card.label.sign.is_none());
             if inboxes.by_hand && !inbox.cards.is_empty() && !has_pile {
                 self.occupied.retain(|area| Some(*area) != reserved);
-                inbox.arrow = Some(self.claim_beside(node, Rect::new(0.0, 0.0, OPENER_SIZE, OPENER_SIZE))?);
+                inbox.arrow = Some(self.claim_button(node, Rect::new(0.0, 0.0, OPENER_SIZE, OPENER_SIZE))?);
             }
         }
         Some(placed)
@@ -139,7 +139,7 @@ impl Placer<'_> {
         for message in candidates {
             let builder = CardBuilder::on_lane(self.content, self.font, self.height);
             let card = builder.message_card(message, self.style.detail);
-            match self.claim_on_lane(message, card.area) {
+            match self.claim_on_lane(message, card.area).or_else(|| self.claim_beside(message.to, card.area)) {
                 Some(area) => inboxes[message.to.index()].cards.push(card.centred_on(area.middle())),
                 None => piles[message.to.index()].push(message),
             }
@@ -173,7 +173,7 @@ impl Placer<'_> {
     /// Finds space of this `size` on the lane of a message, and marks it as occupied.
     fn claim_on_lane(&mut self, message: &Waiting, size: Rect) -> Option<Rect> {
         if message.from == message.to {
-            return self.claim_beside(message.to, size);
+            return None;
         }
         let lane = self.gutter.straight_path(message.from, message.to, None);
         let direction = lane.direction(0.0);
@@ -213,9 +213,22 @@ impl Placer<'_> {
                 }
             }
         }
-        let on_edge = Rect::around(Point { x: disc.x, y: centre.y }, size.width, size.height);
-        let area = best.map(|(_, area)| area).or(self.style.may_overlap.then_some(on_edge))?;
+        let (_, area) = best?;
         self.occupied.push(area);
         Some(area)
+    }
+
+    /// Finds space for a button that a node cannot do without. If the style allows it, that covers the node's edge.
+    fn claim_button(&mut self, node: NodeId, size: Rect) -> Option<Rect> {
+        if let Some(area) = self.claim_beside(node, size) {
+            return Some(area);
+        }
+        if !self.style.may_overlap {
+            return None;
+        }
+        let disc = self.gutter.discs[node.index()];
+        let on_edge = Rect::around(Point { x: disc.x, y: disc.middle().y }, size.width, size.height);
+        self.occupied.push(on_edge);
+        Some(on_edge)
     }
 }

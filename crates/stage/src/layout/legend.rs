@@ -1,5 +1,5 @@
 //! Chooses and lays out the entries of the legend. It explains only the symbols that are on the stage (the main
-//! picture). It has one line, with the entries that matter most, unless the stage shows everything.
+//! picture). It has one line, with the entries that matter most.
 
 use super::cards::Card;
 use super::content::Content;
@@ -14,7 +14,7 @@ use crate::signs::Glyph;
 use crate::words;
 use consensus_protocols::protocol::Problem;
 use consensus_simulation::sorting::CompactSort;
-use consensus_views::geometry::{Point, Rect};
+use consensus_views::geometry::Rect;
 use consensus_views::protocols::broadcast;
 use consensus_views::state::cluster::Node;
 use consensus_views::text;
@@ -25,15 +25,15 @@ use std::collections::BTreeSet;
 const LINE_HEIGHT: f64 = 1.75;
 const SAMPLE_WIDTH: f64 = 1.5;
 const GAP: f64 = 0.9;
-/// The width that the Details switch takes at the end of the first line, as a multiple of the font size.
+/// The width that the Details switch takes at the end of the line, as a multiple of the font size.
 const SWITCH_WIDTH: f64 = 6.0;
-/// The width from which a legend of one line names the protocol's goal, as a multiple of the font size.
+/// The width from which the legend names the protocol's goal, as a multiple of the font size.
 const MIN_CAPTION_WIDTH: f64 = 60.0;
 /// The share of a wide line that names the messages in flight.
 const WAVES_SHARE: f64 = 0.5;
-/// The maximum number of entries in a legend of one line.
-const MAX_BRIEF_ENTRIES: usize = 4;
-/// The symbols that a legend of one line explains first, beginning with the abbreviations on inbox cards. The label of
+/// The maximum number of entries.
+const MAX_ENTRIES: usize = 4;
+/// The symbols that the legend explains first, beginning with the abbreviations on inbox cards. The label of
 /// the commit line explains a filled entry too.
 const PRIORITY: [Sample; 13] = [
     Sample::Sign(Glyph::Plain),
@@ -58,7 +58,7 @@ const VOTES: [Glyph; 2] = [Glyph::Stored, Glyph::Yes];
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Legend {
     pub height: f64,
-    /// The width at the start of the line that names the messages in flight, or 0 if they have lines of their own.
+    /// The width at the start of the line that names the messages in flight.
     pub waves_width: f64,
     pub entries: Vec<(Rect, Entry)>,
     /// The entries that the current picture needs, without those that are only kept from earlier frames.
@@ -139,23 +139,14 @@ impl Entry {
         }
         let caption =
             if content.twins.is_some() { Some(words::CAPTION_WITH_TWINS) } else { words::caption(content.problem) };
-        let has_space = content.detail.shows_everything() || room.width >= MIN_CAPTION_WIDTH * room.font;
+        let has_space = room.width >= MIN_CAPTION_WIDTH * room.font;
         add_if(
             has_space && caption.is_some() && content.detail.shows(Topic::Goal),
             Sample::Caption,
             caption.unwrap_or_default(),
         );
-        if !content.detail.shows_everything() {
-            return entries;
-        }
         add_if(content.shows_progress(), Sample::Hint, words::PROGRESS);
-        add_if(content.colours_by_term(), Sample::Hint, words::COLOUR_OF_TERM);
-        add_if(inboxes.tally.is_some(), Sample::Hint, words::TALLY);
-        add_if(content.framed_twins().is_some(), Sample::Hint, words::AUDIENCE);
-        let has_terms = content.shows_terms() && content.cells().any(|cell| cell.epoch > 0);
-        if let Some(labels) = content.labels {
-            add_if(has_terms, Sample::Hint, &labels.hint());
-        }
+        add_if(content.detail.shows_everything() && content.framed_twins().is_some(), Sample::Hint, words::AUDIENCE);
         entries
     }
 
@@ -194,34 +185,28 @@ impl Legend {
         let width = room.width - SWITCH_WIDTH * room.font;
         let waves_width = (width * waves_share(content, room)).floor();
         entries.retain(|entry| entry.width(room.font) <= width - waves_width);
-        if !content.detail.shows_everything() {
-            keep_one_line(&mut entries, width - waves_width, room.font, names_votes(content, room));
-        }
+        keep_one_line(&mut entries, width - waves_width, room.font, names_votes(content, room));
 
-        // Fill the lines from left to right.
-        let line_height = (LINE_HEIGHT * room.font).round();
+        let height = (LINE_HEIGHT * room.font).round();
         let mut placed = Vec::new();
-        let mut at = Point { x: waves_width, y: 0.0 };
+        let mut x = waves_width;
         for entry in entries {
             let entry_width = entry.width(room.font);
-            if at.x + entry_width > width {
-                at = Point { x: 0.0, y: at.y + line_height };
-            }
-            placed.push((Rect::new(at.x, at.y, entry_width, line_height), entry));
-            at.x += entry_width + GAP * room.font;
+            placed.push((Rect::new(x, 0.0, entry_width, height), entry));
+            x += entry_width + GAP * room.font;
         }
-        Legend { height: at.y + line_height, waves_width, entries: placed, needed }
+        Legend { height, waves_width, entries: placed, needed }
     }
 }
 
 /// Returns the share of the legend's line that names the messages in flight. A compact stage has space for only one of
-/// the two, and names the messages of a beat.
+/// the two, and names the messages of a beat, or all of them with Details.
 fn waves_share(content: &Content<'_>, room: Room) -> f64 {
-    if !content.shows_network() || content.detail.shows_everything() || !content.detail.shows(Topic::MessageNames) {
+    if !content.shows_network() || !content.detail.shows(Topic::MessageNames) {
         0.0
     } else if !room.is_compact() {
         WAVES_SHARE
-    } else if content.inboxes.is_narrating() {
+    } else if content.inboxes.is_narrating() || content.detail.shows_everything() {
         1.0
     } else {
         0.0
@@ -234,7 +219,7 @@ fn keep_one_line(entries: &mut Vec<Entry>, width: f64, font: f64, prefers_votes:
         Sample::Sign(glyph) if prefers_votes && VOTES.contains(&glyph) => 0,
         _ => PRIORITY.iter().position(|sample| *sample == entry.sample).unwrap_or(PRIORITY.len()),
     });
-    entries.truncate(MAX_BRIEF_ENTRIES);
+    entries.truncate(MAX_ENTRIES);
     while entries.iter().map(|entry| entry.width(font) + GAP * font).sum::<f64>() > width + GAP * font {
         entries.pop();
     }

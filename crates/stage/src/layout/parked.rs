@@ -27,7 +27,7 @@ pub(super) fn tiles(
 ) -> Vec<Parked> {
     let Some(held) = content.held_back_by(node) else { return Vec::new() };
     let left = scale::boundary_after(spans, held.after, sizes) + sizes.gap / 2.0;
-    let pitch = sizes.column + sizes.gap;
+    let pitch = sizes.wide_column + sizes.gap;
     let capacity = ((sizes.list() + sizes.log_width(room) - left) / pitch) as usize;
 
     let mut names: Vec<(Name, bool)> = Vec::new();
@@ -43,7 +43,7 @@ pub(super) fn tiles(
 
     let top = y + (sizes.row + sizes.head - sizes.cell) / 2.0;
     let tile = |(index, (name, is_missing)): (usize, (Name, bool))| Parked {
-        area: Rect::new(left + index as f64 * pitch, top, sizes.column, sizes.cell),
+        area: Rect::new(left + index as f64 * pitch, top, sizes.wide_column, sizes.cell),
         name,
         is_missing,
     };

@@ -1,5 +1,6 @@
 //! Places the tiles and the segments of stripes along the rows. All rows share one scale, so equal logs look equal.
 
+use super::content::Content;
 use super::sizes::Sizes;
 use consensus_simulation::sorting::CompactSort;
 use consensus_views::protocols::logs::STRIPES_PER_COLUMN;
@@ -16,6 +17,8 @@ pub struct Span {
     pub left: f64,
     pub width: f64,
     pub part: Part,
+    /// Whether it is a tile of the width [`Sizes::wide_column`].
+    pub is_wide: bool,
 }
 
 /// What a span shows.
@@ -28,9 +31,15 @@ pub enum Part {
 }
 
 /// Returns the spans of all log indexes, from left to right. `width` includes the gap after the last one.
-pub(super) fn spans(columns: &[u64], overview: &Overview, sizes: &Sizes, width: f64) -> Vec<Span> {
+pub(super) fn spans(content: &Content<'_>, overview: &Overview, sizes: &Sizes, width: f64) -> Vec<Span> {
+    let tile_span = |(number, (&index, is_wide)): (usize, (&u64, bool))| {
+        let width = if is_wide { sizes.wide_column } else { sizes.column };
+        Span { first: index, last: index, left: 0.0, width, part: Part::Tile(number), is_wide }
+    };
+    let mut spans = Vec::from_iter(content.logs.columns.iter().zip(content.wide_columns()).enumerate().map(tile_span));
+    let tiles_width: f64 = spans.iter().map(|span| span.width + sizes.gap).sum();
+    let free = (width - tiles_width - overview.segments.len() as f64 * sizes.gap).max(0.0);
     let tile = sizes.column + sizes.gap;
-    let free = (width - columns.len() as f64 * tile - overview.segments.len() as f64 * sizes.gap).max(0.0);
     let max_stripe = tile / STRIPES_PER_COLUMN as f64;
     let is_uncommitted = |segment: &Segment| segment.first > overview.committed;
     let total = |wanted: &dyn Fn(&Segment) -> bool| {
@@ -47,17 +56,14 @@ pub(super) fn spans(columns: &[u64], overview: &Overview, sizes: &Sizes, width: 
         .min((free - bands_width - uncommitted_width) / stripes.max(1.0))
         .min(max_stripe);
 
-    let tiles = columns.iter().enumerate().map(|(number, index)| (*index, *index, sizes.column, Part::Tile(number)));
-    let segments = overview.segments.iter().enumerate().map(|(number, segment)| {
+    spans.extend(overview.segments.iter().enumerate().map(|(number, segment)| {
         let width = match segment.length() as f64 {
             length if is_uncommitted(segment) => uncommitted_width * length / uncommitted,
             _ if segment.is_band => bands_width / band_count as f64,
             length => stripe * length,
         };
-        (segment.first, segment.last, width, Part::Segment(number))
-    });
-    let mut spans: Vec<Span> =
-        tiles.chain(segments).map(|(first, last, width, part)| Span { first, last, left: 0.0, width, part }).collect();
+        Span { first: segment.first, last: segment.last, left: 0.0, width, part: Part::Segment(number), is_wide: false }
+    }));
     spans.compact_sort_by_key(|span| span.first);
     let mut left = sizes.list();
     for span in &mut spans {

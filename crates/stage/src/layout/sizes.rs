@@ -65,6 +65,8 @@ const DENSE_NODE_WIDTH: f64 = 22.0;
 const DENSE_COLUMN_WIDTH: f64 = 38.0;
 const DENSE_MIN_ROW_HEIGHT: f64 = 16.0;
 const DENSE_PREFERRED_ROW_HEIGHT: f64 = 18.0;
+/// The minimum width of a log column on a compact stage, px.
+const MIN_COMPACT_COLUMN: f64 = 28.0;
 /// The width of a column in the pictures of single-value consensus.
 const PICTURE_COLUMN: f64 = 45.0;
 /// The height that a cell needs to show a term above a name, as a multiple of the font size.
@@ -192,8 +194,9 @@ pub struct Sizes {
     pub work_font: f64,
     /// The height of the pending work if it is below the row, otherwise 0.
     pub below: f64,
-    /// The width of a log column.
+    /// The width of a log column, and of one with a long name.
     pub column: f64,
+    pub wide_column: f64,
     /// The gap between two log columns.
     pub gap: f64,
     /// Always 0, because stripes take the place of the indexes that have no column.
@@ -517,30 +520,34 @@ impl Sizes {
     fn fit_columns(&mut self, content: &Content<'_>, room: Room, full_size: f64, font: f64) {
         let [full_term_width, short_term_width, epoch_width] = term_widths(content, room);
         let prefers_short_terms = self.term_beside || room.width < NARROW_BREAKPOINT * room.scale();
-        let min_width = full_size.max(if prefers_short_terms { short_term_width } else { full_term_width });
+        let min_size = if self.compact { MIN_COMPACT_COLUMN * room.scale() } else { full_size };
+        let min_width = min_size.max(if prefers_short_terms { short_term_width } else { full_term_width });
         let term_width = if self.term_beside { epoch_width } else { 0.0 };
-        let preferred_width = match content.picture {
+        let names = content.name_widths();
+        let [preferred, preferred_wide] = [names.short, names.widest].map(|name_width| match content.picture {
             _ if self.many => DENSE_COLUMN_WIDTH,
-            Picture::Lists | Picture::Orders(_) => {
-                min_width.max(content.name_width() * font + NAME_PADDING + term_width).ceil()
-            }
+            Picture::Lists | Picture::Orders(_) => min_width.max(name_width * font + NAME_PADDING + term_width).ceil(),
             // The other pictures measure their space in columns of a fixed width.
             _ => PICTURE_COLUMN * room.scale().min(MAX_PICTURE_SCALE),
-        };
+        });
 
         let log_width = self.log_width(room);
-        self.columns = (log_width / (preferred_width + self.gap)).floor().max(1.0) as u64;
+        let wide_count = (log_width / (preferred_wide + self.gap)).floor().min(names.wide_columns as f64);
+        let other_count = ((log_width - wide_count * (preferred_wide + self.gap)) / (preferred + self.gap)).floor();
+        self.columns = (wide_count + other_count).max(1.0) as u64;
 
-        // If more columns are shown than fit, shrink the columns and the font of their names. Stripes need a column.
+        // If more columns are shown than fit, shrink the wide ones first, and the font of all. Stripes need a column.
         let has_stripes = content.overview.is_some_and(|overview| !overview.segments.is_empty());
-        let needed_columns =
-            if content.shows_entries() { content.logs.columns.len() + usize::from(has_stripes) } else { 0 };
-        let available_per_column = log_width / needed_columns.max(1) as f64 - self.gap;
-        self.column = preferred_width.min(available_per_column).floor().max(1.0);
+        let shown = if content.shows_entries() { content.logs.columns.len() + usize::from(has_stripes) } else { 0 };
+        let shown_wide = content.wide_columns().into_iter().filter(|is_wide| *is_wide).count();
+        self.column = preferred.min(log_width / shown.max(1) as f64 - self.gap).floor().max(1.0);
+        let spare = log_width - shown as f64 * (self.column + self.gap);
+        self.wide_column = preferred_wide.min(self.column + spare.max(0.0) / shown_wide.max(1) as f64).floor();
         self.has_short_terms = self.column < full_term_width;
-        if self.column < preferred_width && !self.many {
-            self.name =
-                self.name.min((self.column - MIN_NAME_PADDING - term_width) / content.name_width()).max(MIN_NAME_FONT);
+        if !self.many && (self.column < preferred || self.wide_column < preferred_wide) {
+            let fitting = |column: f64, name_width: f64| (column - MIN_NAME_PADDING - term_width) / name_width;
+            let fitting = fitting(self.column, names.short).min(fitting(self.wide_column, names.widest));
+            self.name = self.name.min(fitting).max(MIN_NAME_FONT);
         }
     }
 }

@@ -123,41 +123,25 @@ pub struct FittedLine {
 }
 
 impl WaveLabels {
-    /// Puts the labels on one line of this `width`. It describes one wave, and only names the others.
-    pub fn on_one_line(&self, width: f64, font: f64) -> FittedLine {
+    /// Puts the labels on one line of this `width`. It describes one wave, and only names the others. Names take
+    /// precedence over routes and fields.
+    pub fn fitted(&self, width: f64, font: f64) -> FittedLine {
         let mut waves: Vec<&WaveLine> = self.lines.iter().flatten().collect();
         waves.compact_sort_by_key(|wave| wave.is_past);
-        let second =
-            waves.get(1).map(|wave| KindLabel { sign: wave.sign.clone(), name: wave.name, is_past: wave.is_past });
-        let second = second.filter(|second| second.name != waves[0].name);
-        let labels = WaveLabels {
-            lines: [None, waves.first().copied().cloned()],
-            other_kinds: second.into_iter().chain(self.other_kinds.iter().cloned()).collect(),
-        };
-        let [_, line] = labels.fitted(width, font);
-        line
-    }
+        let second = waves.get(1).filter(|second| second.name != waves[0].name);
+        let second = second.map(|wave| KindLabel { sign: wave.sign.clone(), name: wave.name, is_past: wave.is_past });
 
-    /// Distributes the labels over two lines of this `width`. Names take precedence over routes and fields, and the
-    /// second line is shortened before the first.
-    pub fn fitted(&self, width: f64, font: f64) -> [FittedLine; 2] {
-        let mut fitted: [FittedLine; 2] = Default::default();
-        let mut unplaced: Vec<&KindLabel> = self.other_kinds.iter().collect();
-        for (wave, line) in self.lines.iter().zip(&mut fitted).rev() {
-            let min_wave_width = wave.as_ref().map_or(0.0, |wave| name_width(wave.name, font));
-            let mut wave_width = width;
-            for kind in std::mem::take(&mut unplaced) {
-                let remaining = wave_width - name_width(kind.name, font);
-                if remaining >= min_wave_width {
-                    wave_width = remaining;
-                    line.other_kinds.push(kind.clone());
-                } else {
-                    unplaced.push(kind);
-                }
+        let min_wave_width = waves.first().map_or(0.0, |wave| name_width(wave.name, font));
+        let mut wave_width = width;
+        let mut other_kinds = Vec::new();
+        for kind in second.into_iter().chain(self.other_kinds.iter().cloned()) {
+            let remaining = wave_width - name_width(kind.name, font);
+            if remaining >= min_wave_width {
+                wave_width = remaining;
+                other_kinds.push(kind);
             }
-            line.wave = wave.as_ref().map(|wave| wave.fitted(wave_width, font));
         }
-        fitted
+        FittedLine { wave: waves.first().map(|wave| wave.fitted(wave_width, font)), other_kinds }
     }
 }
 

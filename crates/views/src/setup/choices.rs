@@ -114,6 +114,9 @@ pub fn resized(scenario: &Scenario, nodes: u8) -> Scenario {
     if scenario.nodes > 1 && matches!(scenario.script[..], [Step { verb: Verb::Propose { .. }, .. }]) {
         next.script.truncate(1);
     }
+    if scenario.opens_at_us == Some(0) {
+        next = from_first_election(next);
+    }
     let next = with_faults(&next, scenario).unwrap_or(next);
     with_prelude_on_own_links(if LateMessages::of(scenario).is_some() { with_default_delays(next) } else { next })
 }

@@ -39,7 +39,7 @@ pub(super) struct CurveProps {
     pub outages: Vec<Outage>,
     /// The run before the last replay, which is drawn as a faint curve up to the given time.
     pub baseline: Option<(Rc<Baseline>, u64)>,
-    /// Whether the Details switch is on, so that all ticks and markers have labels.
+    /// Whether the Details switch is on, so that the markers have labels.
     pub is_detailed: bool,
     /// Whether the stage is in view. It shows how much is committed, so the cursor is labelled with the time.
     pub is_counted: bool,

@@ -106,9 +106,10 @@ pub(crate) fn List(ListProps { list, table, holders, asked, twin, held_back }: &
     let overview = &table.overview;
     let log = overview.log(list.node, *twin).cloned().unwrap_or_default();
 
-    let tile = |column: usize, index: u64| {
+    let tile = |column: usize, &Span { first: index, is_wide, .. }: &Span| {
         let Some(Some(cell)) = list.cells.get(column) else {
-            return html! { <li class="none" key={format!("none-{index}")} aria-hidden="true"></li> };
+            let class = classes!("none", is_wide.then_some("wide"));
+            return html! { <li {class} key={format!("none-{index}")} aria-hidden="true"></li> };
         };
         let is_new = table.animates && previous_last.is_some_and(|previous_last| index > previous_last);
         let tag = table.tag(cell, list.cells[..column].iter().flatten().next_back());
@@ -117,21 +118,22 @@ pub(crate) fn List(ListProps { list, table, holders, asked, twin, held_back }: &
             if table.problem == Problem::Broadcast { overview.marks_delivery(list.node, index) } else { cell.differs };
         let colour = if table.colours_by_term { Some(colour::of_term(cell.epoch)) } else { cell.colour };
         html! {
-            <Cell key={key(cell)} cell={CellModel { differs, colour, ..cell.clone() }} {is_new} {tag} {identity}
+            <Cell key={key(cell)} cell={CellModel { differs, colour, ..cell.clone() }} {is_new} {is_wide} {tag} {identity}
                 holders={holders.filter(|holders| holders.position == index)} asked={asked.then_some(list.node)}
                 style={TileStyle::of(cell, Some(overview), table.detail)}
                 meaning={TileStyle::of(cell, Some(overview), Detail::ALL).label()} />
         }
     };
     let part = |span: &Span| match span.part {
-        Part::Tile(column) => tile(column, span.first),
+        Part::Tile(column) => tile(column, span),
         Part::Segment(number) => html! {
             <Stripes key={format!("stripes-{number}")} log={log.clone()} segment={overview.segments[number]} {number}
                 width={span.width} problem={table.problem} colours_by_term={table.colours_by_term} />
         },
     };
     html! {
-        <ol class="list" aria-label={label} data-node={list.node.0.to_string()} data-twin={twin.to_string()}>
+        <ol class={classes!("list", table.colours_by_term.then_some("by-term"))} aria-label={label}
+            data-node={list.node.0.to_string()} data-twin={twin.to_string()}>
             <>{ for table.spans.iter().map(part) }</>
             if log.behind > 0 {
                 <li class="hidden">{ words::entries_behind(log.behind) }</li>
@@ -159,6 +161,7 @@ struct CellProps {
     meaning: &'static str,
     /// Whether the entry has just been appended and should be animated.
     is_new: bool,
+    is_wide: bool,
     holders: Option<Holders>,
     /// The log's node, if the learner can click this entry to answer a question.
     asked: Option<NodeId>,
@@ -185,7 +188,7 @@ fn style_class(style: TileStyle) -> &'static str {
 
 /// Renders one log entry.
 #[component]
-fn Cell(CellProps { cell, style, meaning, is_new, holders, asked, tag, identity }: &CellProps) -> Html {
+fn Cell(CellProps { cell, style, meaning, is_new, is_wide, holders, asked, tag, identity }: &CellProps) -> Html {
     let cx = use_app_context();
     // Keep the class from the first render. Removing it in the next one would cut the animation short.
     let animation = *use_memo((), |()| is_new.then_some("arrives"));
@@ -193,7 +196,7 @@ fn Cell(CellProps { cell, style, meaning, is_new, holders, asked, tag, identity 
     let longer = (cell.text.chars().count() > MAX_SHORT_COMMAND_CHARS).then_some("longer");
     html! {
         <li class={classes!("cell", style_class(*style), colour_class(cell.colour), longer, animation,
-            cell.differs.then_some("differs"), cell.again.then_some("again"))}
+            is_wide.then_some("wide"), cell.differs.then_some("differs"), cell.again.then_some("again"))}
             data-index={index.to_string()} title={*meaning}>
             if let Some(tag) = tag {
                 <small class="epoch" aria-hidden="true">{ tag }</small>

@@ -76,6 +76,7 @@ pub fn use_sizes(stage: &NodeRef, board: &Board) {
         ("--role", sizes.role),
         ("--row-name", sizes.row_name),
         ("--column", sizes.column),
+        ("--wide-column", sizes.wide_column),
         ("--gap", sizes.gap),
         ("--row", sizes.row),
         ("--below", sizes.below),

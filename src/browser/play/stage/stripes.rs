@@ -4,7 +4,7 @@
 
 use consensus_protocols::protocol::Problem;
 use consensus_stage::descriptions;
-use consensus_views::colour::{COLOURS, of_term};
+use consensus_views::colour::{PALETTE_SIZE, of_term};
 use consensus_views::geometry::px;
 use consensus_views::protocols::logs::overview::{Fill, LogOverview, Segment, Stripe, uncommitted_ranges};
 use std::fmt::Write;
@@ -55,7 +55,7 @@ pub(super) fn Stripes(StripesProps { log, segment, number, width, problem, colou
 /// Returns a few paths for all stripes. Uncommitted entries are hollow, within a dashed frame.
 fn stripe_shapes(stripes: &[Option<Stripe>], stripe_px: f64, colours_by_term: bool) -> Html {
     let width = if stripe_px < MIN_SEPARATED_WIDTH { "1".to_owned() } else { format!("{:.2}", 1.0 - 1.0 / stripe_px) };
-    let mut fills = vec![String::new(); COLOURS as usize];
+    let mut fills = vec![String::new(); PALETTE_SIZE];
     let mut notches = fills.clone();
     let mut no_ops = String::new();
     for (x, stripe) in stripes.iter().enumerate() {

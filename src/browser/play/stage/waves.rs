@@ -1,4 +1,4 @@
-//! Renders the caption lines above the nodes' rows that name the messages in flight. A *wave* is a group of related
+//! Renders the caption that names the messages in flight. A *wave* is a group of related
 //! messages that share one caption.
 
 use super::inbox::message_icon;
@@ -10,28 +10,20 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub(super) struct WavesProps {
     pub labels: WaveLabels,
-    pub has_two_lines: bool,
 }
 
-/// Renders the lines. They change too often for a live region, so screen readers find them before the rows instead.
+/// Renders the caption. It changes too often for a live region, so screen readers find it before the rows instead.
 #[component]
-pub(super) fn Waves(WavesProps { labels, has_two_lines }: &WavesProps) -> Html {
+pub(super) fn Waves(WavesProps { labels }: &WavesProps) -> Html {
     let element = use_node_ref();
     let space = use_available_space(&element);
-    let is_pointed = labels.lines.iter().flatten().any(|line| line.is_pointed);
-    let lines = match space {
-        None => Vec::new(),
-        Some(space) if *has_two_lines || is_pointed => labels.fitted(space.width, space.font).into(),
-        Some(space) => vec![labels.on_one_line(space.width, space.font)],
-    };
+    let fitted = space.map(|space| labels.fitted(space.width, space.font));
     let waves = labels.lines.iter().flatten().map(|line| format!("{} {}{}. ", line.name, line.route, line.details()));
     let description: String = waves.chain(labels.other_kinds.iter().map(|kind| format!("{}. ", kind.name))).collect();
     html! {
         <div class="waves" translate="no" ref={element}>
             <p class="hidden">{ description }</p>
-            <>for fitted in &lines {
-                <div aria-hidden="true">{ line(fitted) }</div>
-            }</>
+            <div aria-hidden="true">{ fitted.as_ref().map(line) }</div>
         </div>
     }
 }

@@ -185,10 +185,8 @@ fn reachable(moment: &Moment<'_>) -> Checked {
         };
         let is_in_place = if !board.gutter.is_ring() {
             area_of(moment, row.node).contains(card.area)
-        } else if card.label.sign.is_some() && flight.from != flight.to {
-            flow.lanes.iter().any(is_on_lane)
         } else {
-            card.area.grown(40.0).meets(row.disc)
+            card.area.grown(40.0).meets(row.disc) || (card.label.sign.is_some() && flow.lanes.iter().any(is_on_lane))
         };
         ensure(is_in_place, || format!("{card:?} is not where its message waits"))?;
         // The rows of a ring do not grow for buttons, so these may shrink where the rows are lower than a finger.
@@ -445,8 +443,7 @@ fn columns_fit(moment: &Moment<'_>) -> Checked {
     ensure(is_complete && fits, || format!("{spans:?} with {sizes:?}"))
 }
 
-/// Checks that the legend explains a cell style or a card's sign if and only if it is on the stage. Moving messages are
-/// named above the stage instead.
+/// Checks that the legend explains a cell style or a card's sign only if it is on the stage.
 fn legend(moment: &Moment<'_>) -> Checked {
     let (board, content) = (&moment.layout.board, &moment.content);
     let entries: Vec<_> = board.legend.entries.iter().map(|(area, entry)| (entry.words.clone(), *area)).collect();
@@ -456,10 +453,8 @@ fn legend(moment: &Moment<'_>) -> Checked {
     let explains = |sample: Sample| board.legend.entries.iter().any(|(_, entry)| entry.sample == sample);
     let second = || content.twins.iter().flat_map(|twins| &twins.second).map(|twin| &twin.list);
     let cells = || content.logs.lists.iter().chain(second()).flat_map(|list| list.cells.iter().flatten());
-    // A legend of one line may leave out what matters least.
-    let is_right = |is_explained: bool, is_shown: bool| {
-        is_explained == is_shown || (is_shown && !content.detail.shows_everything())
-    };
+    // The legend has one line, so it may leave out what matters least.
+    let is_right = |is_explained: bool, is_shown: bool| is_shown || !is_explained;
     let styles = [
         (TileStyle::Committed, Sample::Committed),
         (TileStyle::Unheard, Sample::Unheard),

@@ -10,7 +10,7 @@ use consensus_simulation::scenario::{Action, Scenario, Verb, library};
 use consensus_simulation::simulation::{Random, World};
 use consensus_stage::detail::{Attention, Detail, Topic};
 use consensus_stage::evidence::Evidence;
-use consensus_stage::layout::{Board, Content, Layout, Room, layout};
+use consensus_stage::layout::{Board, Content, Layout, NameWidths, Room, layout};
 use consensus_stage::links::Links;
 use consensus_stage::topics::Topics;
 use consensus_stage::traffic::{FrameState, Traffic};
@@ -237,7 +237,7 @@ fn lay_out(
     // Exported figures and released callers get the column with curved paths.
     let is_on_page = random.below(4) > 0;
     // The layout tells the view how many columns it has room for.
-    let (mut columns, mut earlier_name) = (12, 0.0);
+    let (mut columns, mut earlier_names) = (12, NameWidths::default());
     loop {
         let logs = Logs::of(&perspective, &cluster, columns, None);
         let overview = Logs::overview(&perspective, &cluster, &logs.columns, columns);
@@ -245,7 +245,7 @@ fn lay_out(
         let twins = TwinStates::of(world, &cluster, &logs);
         let mut content = Content::new(&cluster, &logs, &picture, world.scenario().protocol.problem, traffic.inboxes());
         (content.broken, content.opened, content.numbered) = (broken.as_ref(), opened, named);
-        (content.earlier_name, content.work, content.twins) = (earlier_name, work.as_ref(), twins.as_ref());
+        (content.earlier_names, content.work, content.twins) = (earlier_names, work.as_ref(), twins.as_ref());
         content.evidence = Some(&evidence);
         content.overview = Some(&overview);
         content.detail = detail;
@@ -256,6 +256,6 @@ fn lay_out(
             let layout = layout(&content, &traffic, room);
             return examine(&Moment { visitor, world, room, content, frame_state, question: scene.question, layout });
         }
-        (columns, earlier_name) = (fitting, content.name_width());
+        (columns, earlier_names) = (fitting, content.name_widths());
     }
 }

@@ -6,8 +6,8 @@ use std::ops::RangeInclusive;
 
 /// A smaller capacity is rounded up to this number of columns.
 pub(crate) const MIN_CAPACITY: u64 = 3;
-/// The number of tiles that a long log keeps, unless a third of its capacity is more.
-const MIN_TILES: u64 = 3;
+/// The number of tiles that a long log keeps beside two columns of stripes, unless a third of its capacity is more.
+const MIN_TILES: RangeInclusive<u64> = 3..=4;
 /// The number of stripes that fit into a column at their preferred width.
 pub const STRIPES_PER_COLUMN: u64 = 6;
 
@@ -29,7 +29,8 @@ pub(crate) fn tile_count(length: u64, capacity: u64) -> u64 {
     }
     let beside_stripes = (STRIPES_PER_COLUMN * capacity).saturating_sub(reserved_length(length));
     let fitting = beside_stripes / (STRIPES_PER_COLUMN - 1);
-    fitting.max(MIN_TILES).max(capacity / 3).min(capacity - 1)
+    let min_tiles = capacity.saturating_sub(2).clamp(*MIN_TILES.start(), *MIN_TILES.end());
+    fitting.max(min_tiles).max(capacity / 3).min(capacity - 1)
 }
 
 /// Returns up to `count` indexes in ascending order: the last one of `tail`, then the `pinned` ones in their order, and

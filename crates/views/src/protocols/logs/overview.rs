@@ -10,7 +10,7 @@
 
 use super::columns::{MIN_CAPACITY, reserved_length};
 use super::{Cell, EntryStyle};
-use crate::colour::COLOURS;
+use crate::colour::PALETTE_SIZE;
 use crate::protocols::broadcast::counterexample::Counterexample;
 use crate::protocols::broadcast::orders::Join;
 use consensus_protocols::protocol::NodeId;
@@ -48,7 +48,7 @@ pub struct Stripe {
 impl Stripe {
     /// Returns the height of the stripe's notch, from 0 at the top to 100. It tells clients apart without their colours.
     pub fn notch(self) -> u8 {
-        const NOTCHES: [u8; COLOURS as usize] = [10, 50, 90, 30, 70, 100];
+        const NOTCHES: [u8; PALETTE_SIZE] = [10, 50, 90, 30, 70, 100, 0, 40];
         self.colour.map_or(0, |colour| NOTCHES[usize::from(colour)])
     }
 }

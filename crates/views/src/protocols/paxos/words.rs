@@ -87,7 +87,7 @@ pub const BY: &str = "by";
 /// Follows the number of hidden ballots, as in "5 more ballots".
 pub const AGAIN: [&str; 2] = ["more", "ballots"];
 pub const LEARNED: &str = "learned it";
-pub const TOO_LATE: &str = "Too late: this acceptor has promised a higher ballot.";
+pub const TOO_LATE: &str = "Too late: it promised a higher ballot.";
 pub const MISSED: &str = "missed it";
 pub const OPEN: &str = "not yet";
 

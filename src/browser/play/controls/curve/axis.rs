@@ -1,6 +1,6 @@
 //! The timeline's time axis, with its scale, outages, event markers and labels. Lengths are in pixels.
 
-use super::AXIS_Y;
+use super::{AXIS_Y, HEIGHT};
 use consensus_presentation::timeline::curve::{Disruption, Mark, MarkKind};
 use consensus_presentation::timeline::words;
 use consensus_simulation::account::Outage;
@@ -8,11 +8,8 @@ use consensus_views::geometry::px;
 use std::ops::Range;
 use yew::prelude::*;
 
-/// The baselines of the two rows below the axis: the scale, and the labels.
-const SCALE_Y: f64 = 51.5;
-const LABELS_Y: f64 = 65.0;
-/// The width of a character from which only one row fits below the axis.
-const LARGE_CHAR_WIDTH: f64 = 9.0;
+/// The baseline of the labels below the axis.
+const LABELS_Y: f64 = 51.5;
 /// The minimum distance between two ticks of the scale, in characters.
 const TICK_SPACING: f64 = 5.5;
 const MIN_LABEL_GAP: f64 = 3.0;
@@ -52,10 +49,9 @@ impl Axis {
     }
 }
 
-/// A row of labels below the time axis.
+/// The row of labels below the time axis.
 struct LabelRow {
     axis: Axis,
-    baseline: f64,
     occupied: Vec<Range<f64>>,
 }
 
@@ -79,7 +75,7 @@ impl LabelRow {
             (true, false) => &[last, short, short_last, bare],
             (false, _) => &[short, bare],
         };
-        // The newest outage is labelled right after the GST, and moves to its left if both share a row.
+        // The newest outage is labelled right after the GST, and may move to its left.
         let gst_left = if is_newest { self.occupied.first().map(|gst| gst.start - MIN_LABEL_GAP) } else { None };
         let label = texts.iter().find_map(|text| {
             let centred = axis.centred(middle, text);
@@ -111,7 +107,7 @@ impl LabelRow {
             return None;
         }
         self.occupied.push(left..right);
-        Some(html! { <text class={classes!("below", class)} x={px(left)} y={px(self.baseline)}>{ text }</text> })
+        Some(html! { <text class={classes!("below", class)} x={px(left)} y={px(LABELS_Y)}>{ text }</text> })
     }
 }
 
@@ -125,7 +121,7 @@ pub(super) struct AnnotationsProps {
     pub marks: Vec<Mark>,
     /// The number of marks up to the current time. The time itself would cause a render in every frame.
     pub past_count: usize,
-    /// Whether all ticks, intervals and markers have labels.
+    /// Whether the intervals and markers have labels.
     pub is_detailed: bool,
     /// Whether the current time lies in an outage.
     pub is_in_outage: bool,
@@ -139,14 +135,11 @@ pub(super) fn Annotations(props: &AnnotationsProps) -> Html {
     const ELECTION_SPACING: f64 = 13.0;
     let AnnotationsProps { outages, intervals, gst, marks, past_count, .. } = props;
     let AnnotationsProps { axis, is_detailed, is_in_outage, .. } = *props;
-    let has_one_row = !is_detailed || axis.char_width > LARGE_CHAR_WIDTH;
-    let mut labels = LabelRow { axis, baseline: if has_one_row { SCALE_Y } else { LABELS_Y }, occupied: Vec::new() };
-    let mut scale_row = LabelRow { axis, baseline: SCALE_Y, occupied: Vec::new() };
+    let mut labels = LabelRow { axis, occupied: Vec::new() };
     let mut elements = Vec::new();
     if let Some(gst) = *gst {
-        let scale = if has_one_row { &mut labels } else { &mut scale_row };
-        elements.extend(scale.try_add(axis.centred(gst, words::GST), words::GST, Some("strong")));
-        scale.pad_last();
+        elements.extend(labels.try_add(axis.centred(gst, words::GST), words::GST, Some("strong")));
+        labels.pad_last();
     }
     for outage in outages {
         let [left, right] = [outage.from, outage.to].map(|time| axis.x(time));
@@ -155,22 +148,21 @@ pub(super) fn Annotations(props: &AnnotationsProps) -> Html {
         elements.push(html! {
             <g data-description={words::outage_description(*outage)}>
                 <rect class="target" x={px(left - TARGET_MARGIN)} y={px(AXIS_Y)}
-                    width={px(right - left + 2.0 * TARGET_MARGIN)} height={px(LABELS_Y - AXIS_Y)} />
+                    width={px(right - left + 2.0 * TARGET_MARGIN)} height={px(HEIGHT - AXIS_Y)} />
                 <path class="outage" d={format!("M{left:.1} {AXIS_Y}v6H{right:.1}v-6")} />
                 { label }
             </g>
         });
     }
 
-    let scale = if has_one_row { &mut labels } else { &mut scale_row };
     let last_tick = axis.ticks().last();
     for (index, time) in axis.ticks().enumerate() {
         let seconds = format!("{}.{:02}", time / 1_000_000, time / 10_000 % 100);
         let unit = if index == 0 { "" } else { " s" };
         let text = format!("{}{unit}", seconds.trim_end_matches('0').trim_end_matches('.'));
         elements.push(html! { <path class="tick" d={format!("M{:.1} {AXIS_Y}v6", axis.x(time))} /> });
-        if is_detailed || index == 0 || Some(time) == last_tick {
-            elements.extend(scale.try_add(axis.centred(time, &text), &text, Some("scale")));
+        if index == 0 || Some(time) == last_tick {
+            elements.extend(labels.try_add(axis.centred(time, &text), &text, Some("scale")));
         }
     }
 
