@@ -112,3 +112,11 @@ fn on_a_laptop_a_message_that_is_like_no_other_has_a_card_of_its_own() {
     }
     assert!(checked > 30, "only {checked} cards");
 }
+
+#[test]
+fn a_projector_shows_every_column_in_which_the_logs_of_figure_7_differ() {
+    let mut player = linked(include_str!("testdata/fig7-position.link"));
+    frame_in(&mut player, Room::new(1224.0, 440.0, 20.0), None);
+    let columns = player.view().logs.columns.clone();
+    assert!((4..=11).all(|index| columns.contains(&index)), "{columns:?}");
+}

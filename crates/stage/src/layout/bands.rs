@@ -291,7 +291,7 @@ impl<'a> Bands<'a> {
 
         let has_labels = heights.labels > 0.0;
         if side == 0 && has_labels {
-            self.place_unequal_sign(labels_y, sizes);
+            self.place_unequal_sign(labels_y);
         }
         if self.has_commit_lines() {
             self.place_commit_lines(side, labels_y, has_labels, rows, sizes);
@@ -406,7 +406,7 @@ impl<'a> Bands<'a> {
         }
     }
 
-    fn place_unequal_sign(&mut self, y: f64, sizes: &Sizes) {
+    fn place_unequal_sign(&mut self, y: f64) {
         let conflict = self.spans.iter().find(|span| Some(span.first) == self.content.conflict());
         let size = self.line_height();
         self.unequal = conflict.map(|span| Rect::new(span.left + (span.width - size) / 2.0, y, size, size));

@@ -237,12 +237,12 @@ impl<'a> Content<'a> {
     pub fn shows_terms(&self) -> bool {
         let are_relevant =
             self.detail.shows_everything() && self.evidence.is_some_and(|evidence| evidence.shows_entry_epochs);
-        self.has_tall_entries() || (self.has_room_for_terms() && (are_relevant || self.logs.differ))
+        self.has_tall_entries() || (self.has_room_for_terms() && (are_relevant || self.logs.differences > 0))
     }
 
     /// Returns whether entries have the colours of their terms, as in the Raft paper, and not those of their clients.
     pub fn colours_by_term(&self) -> bool {
-        let terms_matter = self.logs.differ || self.cluster.manual || self.detail.shows_everything();
+        let terms_matter = self.logs.differences > 0 || self.cluster.manual || self.detail.shows_everything();
         let has_named_colours = self.cells().any(|cell| colour::is_colour_name(&cell.text));
         let has_later_term = self.cells().any(|cell| cell.epoch > 1);
         self.logs.has_terms && terms_matter && self.shows_terms() && has_later_term && !has_named_colours

@@ -124,6 +124,7 @@ fn arrange_nodes(content: &Content<'_>, room: Room, row_height: f64) -> Ring {
 fn ring_width(content: &Content<'_>, view: Room) -> f64 {
     let (compact_share, wide_share) = match content.picture {
         Picture::Lists | Picture::Orders(_) => (0.45, 0.3),
+        Picture::Attempts(_) if content.links.is_some_and(|links| links.needs_room) => (0.4, 0.33),
         Picture::Attempts(_) => (0.4, 0.27),
         Picture::Votes(_) => (0.32, 0.22),
         Picture::Knowledge(_) => (0.27, 0.2),

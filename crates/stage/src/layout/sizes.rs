@@ -65,8 +65,8 @@ const DENSE_NODE_WIDTH: f64 = 22.0;
 const DENSE_COLUMN_WIDTH: f64 = 38.0;
 const DENSE_MIN_ROW_HEIGHT: f64 = 16.0;
 const DENSE_PREFERRED_ROW_HEIGHT: f64 = 18.0;
-/// The minimum width of a log column on a compact stage, px.
-const MIN_COMPACT_COLUMN: f64 = 28.0;
+/// The minimum width of a log column if space is short, px.
+const MIN_NARROW_COLUMN: f64 = 28.0;
 /// The width of a column in the pictures of single-value consensus.
 const PICTURE_COLUMN: f64 = 45.0;
 /// The height that a cell needs to show a term above a name, as a multiple of the font size.
@@ -519,8 +519,12 @@ impl Sizes {
     /// and of its name when the row's height does not limit them.
     fn fit_columns(&mut self, content: &Content<'_>, room: Room, full_size: f64, font: f64) {
         let [full_term_width, short_term_width, epoch_width] = term_widths(content, room);
-        let prefers_short_terms = self.term_beside || room.width < NARROW_BREAKPOINT * room.scale();
-        let min_size = if self.compact { MIN_COMPACT_COLUMN * room.scale() } else { full_size };
+        let log_width = self.log_width(room);
+        // Besides the columns that differ, the newest entry and the stripes each need one.
+        let differences_width = (content.logs.differences + 2) as f64 * (full_size.max(full_term_width) + self.gap);
+        let is_crowded = self.compact || (content.logs.differences > 0 && differences_width > log_width);
+        let prefers_short_terms = self.term_beside || is_crowded || room.width < NARROW_BREAKPOINT * room.scale();
+        let min_size = if is_crowded { MIN_NARROW_COLUMN * room.scale() } else { full_size };
         let min_width = min_size.max(if prefers_short_terms { short_term_width } else { full_term_width });
         let term_width = if self.term_beside { epoch_width } else { 0.0 };
         let names = content.name_widths();
@@ -531,7 +535,6 @@ impl Sizes {
             _ => PICTURE_COLUMN * room.scale().min(MAX_PICTURE_SCALE),
         });
 
-        let log_width = self.log_width(room);
         let wide_count = (log_width / (preferred_wide + self.gap)).floor().min(names.wide_columns as f64);
         let other_count = ((log_width - wide_count * (preferred_wide + self.gap)) / (preferred + self.gap)).floor();
         self.columns = (wide_count + other_count).max(1.0) as u64;

@@ -118,8 +118,8 @@ pub struct Logs {
     /// For each leader, the replica count on which its next commit depends.
     pub holders: Vec<Holders>,
     pub progress: Vec<Progress>,
-    /// Whether two logs have different entries at some index.
-    pub differ: bool,
+    /// The number of indexes at which two logs have different entries.
+    pub differences: usize,
     /// Whether an entry keeps its epoch for ever, as in Raft, so that equal logs have equal epochs.
     pub has_terms: bool,
     /// Whether there are earlier commands than those in the first column.

@@ -52,7 +52,7 @@ pub(super) fn Stripes(StripesProps { log, segment, number, width, problem, colou
     }
 }
 
-/// Returns a few paths for all stripes. Uncommitted entries are hollow, within a dashed frame.
+/// Returns a few paths for all stripes. Uncommitted entries have a dashed frame, and only a term's colour fills them.
 fn stripe_shapes(stripes: &[Option<Stripe>], stripe_px: f64, colours_by_term: bool) -> Html {
     let width = if stripe_px < MIN_SEPARATED_WIDTH { "1".to_owned() } else { format!("{:.2}", 1.0 - 1.0 / stripe_px) };
     let mut fills = vec![String::new(); PALETTE_SIZE];
@@ -65,7 +65,7 @@ fn stripe_shapes(stripes: &[Option<Stripe>], stripe_px: f64, colours_by_term: bo
         }
         let Stripe { colour, is_committed, .. } = stripe;
         let fill = colour.map_or(&mut no_ops, |colour| &mut fills[usize::from(colour)]);
-        if is_committed {
+        if is_committed || colours_by_term {
             let _ = write!(fill, "M{x} 0h{width}v{HEIGHT}H{x}z");
         }
         if let Some(colour) = colour.map(usize::from) {

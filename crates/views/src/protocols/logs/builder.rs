@@ -85,7 +85,7 @@ impl<'a> LogsBuilder<'a> {
             lines: sides.map(|(side, committed)| self.commit_line(side, *committed, &columns)).collect(),
             holders: self.cluster_logs.logs.iter().filter_map(|log| self.holders(log)).collect(),
             progress: self.progress(),
-            differ: !self.differences.is_empty(),
+            differences: self.differences.len(),
             has_terms: protocols::identity(self.world.scenario().protocol) == Identity::EpochAndCommand,
             earlier: !columns.is_empty() && first_recent > self.first_tile(),
             confirmed: applied_counts.max().unwrap_or(0),
