@@ -150,7 +150,8 @@ describe("no text of a run that is told by hand is cut off or overprinted", { co
           await actAtRandom(page, pick);
         }
         await page.locator("#show-details").dispatchEvent("click");
-        await check("Details", isLaptop);
+        // The cost of a command is added below the rows, which hold still, so the page may scroll.
+        await check("Details", isLaptop && (await page.locator(".command-cost").count()) === 0);
         await page.locator("#show-details").dispatchEvent("click");
         for (const panel of PANELS) {
           await choose(page, panel);

@@ -88,7 +88,7 @@ pub const BY: &str = "by";
 pub const AGAIN: [&str; 2] = ["more", "ballots"];
 pub const LEARNED: &str = "learned it";
 pub const TOO_LATE: &str = "Too late: it promised a higher ballot.";
-pub const MISSED: &str = "missed it";
+pub const MISSED: &str = "missed";
 pub const OPEN: &str = "not yet";
 
 // The fragments of a proposer's caption, as in "n4 wanted blue but proposes red".
