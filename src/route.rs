@@ -39,6 +39,8 @@ pub(crate) enum Destination {
     Example(String),
     /// A new run of a protocol.
     Protocol(String),
+    /// The example of a comparison, as lanes.
+    Lanes(String),
     /// A lesson's ID and a step index.
     Lesson(String, usize),
     /// A step of one of the [`EXTENDED_LESSONS`], numbered as it was before the lesson gained steps.
@@ -248,6 +250,7 @@ impl Destination {
             page.map(Destination::Page),
             query.take("scenario").map(Destination::Scenario),
             query.take("example").map(Destination::Example),
+            query.take("lanes").map(Destination::Lanes),
             query.take("protocol").map(Destination::Protocol),
         ];
         by_precedence.into_iter().flatten().next().unwrap_or_default()
@@ -273,6 +276,7 @@ impl Destination {
             Destination::Scenario(name) => vec![parameter("scenario", name)],
             Destination::Example(id) => vec![parameter("example", id)],
             Destination::Protocol(id) => vec![parameter("protocol", id)],
+            Destination::Lanes(id) => vec![parameter("lanes", id)],
             Destination::Lesson(id, step) if is_renumbered(id) => {
                 vec![parameter("lesson", id), format!("part={}", step + 1)]
             }

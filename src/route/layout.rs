@@ -4,7 +4,7 @@
 
 use consensus_figures::spacetime::clocks::ClockKind;
 use consensus_narration::details::Details;
-use consensus_presentation::compare::{FaultChoice, Kind};
+use consensus_presentation::lanes::{Comparison, FaultChoice};
 use consensus_protocols::protocol::NodeId;
 
 /// How a run is shown.
@@ -13,7 +13,9 @@ pub(crate) struct Layout {
     /// The node whose knowledge is shown; `None` shows everything.
     pub perspective: Option<NodeId>,
     pub pane: Pane,
-    /// The fault selected in a comparison, or `None` for the comparison's first fault.
+    /// The lanes into which the run is to be turned on arrival. The parameter is then removed from the URL.
+    pub comparison: Option<Comparison>,
+    /// The fault of that comparison, or `None` for the run's own.
     pub fault: Option<FaultChoice>,
     /// The event that the space–time diagram explains.
     pub explained: Option<u32>,
@@ -39,8 +41,6 @@ pub(crate) enum Pane {
     Diagram,
     /// What the clients see.
     Clients,
-    /// Several runs with the same faults.
-    Compare(Kind),
     /// The cost of one command in each protocol.
     Costs,
     /// The progress of each replicated log at several delays.
@@ -50,7 +50,7 @@ pub(crate) enum Pane {
 impl Pane {
     /// Returns whether the pane compares several runs instead of showing the visitor's run.
     pub(crate) fn compares(self) -> bool {
-        matches!(self, Pane::Compare(_) | Pane::Costs | Pane::Delays)
+        matches!(self, Pane::Costs | Pane::Delays)
     }
 }
 
@@ -82,7 +82,8 @@ const DIALOGS: [(Dialog, &str); 9] = [
 
 const CLOCKS: [(ClockKind, &str); 2] = [(ClockKind::Lamport, "lamport"), (ClockKind::Vector, "vector")];
 
-const COMPARISON_KINDS: [Kind; 3] = [Kind::Protocols, Kind::Networks, Kind::Rule];
+const COMPARISONS: [(Comparison, &str); 3] =
+    [(Comparison::Logs, "protocols"), (Comparison::Networks, "networks"), (Comparison::Rule, "rule")];
 
 impl Layout {
     /// Replaces the side panel, or closes it for `None`.
@@ -100,11 +101,7 @@ impl Layout {
             Some(("screen", _)) => {}
             Some(("compare", "costs")) => self.pane = Pane::Costs,
             Some(("compare", "delays")) => self.pane = Pane::Delays,
-            Some(("compare", id)) => {
-                if let Some(kind) = COMPARISON_KINDS.into_iter().find(|kind| kind.id() == id) {
-                    self.pane = Pane::Compare(kind);
-                }
-            }
+            Some(("compare", name)) => self.comparison = value_named(&COMPARISONS, name),
             Some(("fault", id)) => self.fault = FaultChoice::find(id),
             Some(("explain", event)) => self.explained = event.parse().ok(),
             Some(("clocks", name)) => self.clocks = value_named(&CLOCKS, name),
@@ -123,13 +120,15 @@ impl Layout {
             Pane::Stage => None,
             Pane::Diagram => Some("screen=history".to_owned()),
             Pane::Clients => Some("screen=clients".to_owned()),
-            Pane::Compare(kind) => Some(format!("compare={}", kind.id())),
             Pane::Costs => Some("compare=costs".to_owned()),
             Pane::Delays => Some("compare=delays".to_owned()),
         };
         let parts = [
             self.perspective.map(|node| format!("as={node}")),
             pane,
+            self.comparison
+                .and_then(|comparison| name_of(&COMPARISONS, comparison))
+                .map(|name| format!("compare={name}")),
             self.fault.map(|fault| format!("fault={}", fault.id())),
             self.explained.map(|event| format!("explain={event}")),
             self.clocks.and_then(|clocks| name_of(&CLOCKS, clocks)).map(|name| format!("clocks={name}")),

@@ -3,7 +3,7 @@
 use super::*;
 use consensus_engine::learning::Lesson;
 use consensus_narration::details::Details;
-use consensus_presentation::compare::{FaultChoice, Kind};
+use consensus_presentation::lanes::{Comparison, FaultChoice};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::Recording;
 use consensus_views::setup;
@@ -52,6 +52,7 @@ fn sample_destinations() -> Vec<Destination> {
         Destination::Scenario(special_text()),
         Destination::Protocol(special_text()),
         Destination::Example(special_text()),
+        Destination::Lanes(special_text()),
         Destination::Lesson(special_text(), 3),
         Destination::Lesson("paxos".to_owned(), 1),
         Destination::ReleasedStep("paxos".to_owned(), 1),
@@ -78,7 +79,7 @@ fn sample_layouts() -> Vec<Layout> {
     layouts.push(Layout { network: true, ..base });
     layouts.push(Layout {
         perspective: Some(node),
-        pane: Pane::Compare(Kind::Rule),
+        comparison: Some(Comparison::Rule),
         fault: Some(FaultChoice::Byzantine),
         ..base
     });

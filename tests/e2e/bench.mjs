@@ -164,6 +164,15 @@ async function scrubbing() {
   await page.context().close();
 }
 
+/** Measures frames while four lanes of five nodes play. */
+async function lanes() {
+  const page = await open(stage, { first: stopwatch, address: "#compare=protocols&fault=crash" });
+  await page.locator("#lane-3-node-4").waitFor();
+  await button(page, "Play").click();
+  frameRows("four lanes of 5 nodes", await frames(page, 8000));
+  await page.context().close();
+}
+
 /** Measures the time until the map is complete, and the longest time for which the page did not draw meanwhile. */
 async function map() {
   const page = await open(stage, { reducedMotion: "reduce" });
@@ -213,6 +222,7 @@ try {
   const slowNetwork = { model: "partially-synchronous", min_ms: 1800, delta_ms: 4800 };
   await crowded(await openCrowd({ network: slowNetwork, opens_at_ms: 5150 }), 60_000);
   await scrubbing();
+  await lanes();
   await map();
 
   const page = await open(stage, { reducedMotion: "reduce" });

@@ -1,18 +1,15 @@
 // Records the moving picture at the top of the README: `cargo xtask pictures`.
-import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
-import { open, setUp } from "./lib.mjs";
+import { loaded, open, setUp } from "./lib.mjs";
 
 const FILE = fileURLToPath(new URL("../../docs/playground.gif", import.meta.url));
 const SIZE = { width: 1366, height: 740 };
 const FRAME_MS = 125;
-/** The film shows the log growing, stalling as the network slows, and resuming. */
-const SECONDS = { calm: 5, perDelay: 1, longestWait: 40, stalled: 4, resumed: 6 };
-/** The positions of the Delay slider, as fractions of its length. */
-const DELAYS = [0.45, 0.6, 0.7, 0.85];
+/** The film shows Raft against an adversary in the three networks. */
+const SECONDS = 22;
 
 /** Takes pictures at equal distances for `seconds` of the page's clock, so that a slow machine records the same film. */
 async function record(page, seconds, frames) {
@@ -43,31 +40,14 @@ function encode(frames) {
 }
 
 const stage = await setUp();
-const page = await open(stage, { viewport: SIZE, colorScheme: "light" });
+const page = await open(stage, { address: "?lanes=networks", viewport: SIZE, colorScheme: "light", reducedMotion: "reduce" });
+await page.emulateMedia({ reducedMotion: "no-preference" });
+await loaded(page);
 await page.clock.install();
-await page.reload();
-await page.locator("[data-event]").waitFor();
-await page.locator("#dials").click();
-const delay = page.getByRole("slider", { name: "Delay" });
-const [calm, max] = [await delay.inputValue(), await delay.getAttribute("max")];
 await page.clock.pauseAt(await page.evaluate(() => Date.now() + 1000));
+await page.locator("#play").evaluate((button) => button.click());
 const frames = [];
-async function recordUntil(holds) {
-  for (let seconds = 0; !(await holds()); seconds += 1) {
-    assert(seconds < SECONDS.longestWait, `never ${holds}`);
-    await record(page, 1, frames);
-  }
-}
-await record(page, SECONDS.calm, frames);
-await page.locator("#speed").selectOption({ label: "Real time" });
-for (const fraction of DELAYS) {
-  await delay.fill(String(Math.round(fraction * max)));
-  await record(page, SECONDS.perDelay, frames);
-}
-await recordUntil(async () => /In a copy/.test(await page.locator("#status").innerText()));
-await record(page, SECONDS.stalled, frames);
-await delay.fill(calm);
-await record(page, SECONDS.resumed, frames);
+await record(page, SECONDS, frames);
 await stage.tearDown();
 const bytes = encode(frames);
 writeFileSync(FILE, bytes);

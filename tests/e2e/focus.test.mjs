@@ -160,12 +160,3 @@ test("a reload keeps the beat, and Next goes on from it", async (t) => {
   assert.deepEqual(await shown(page), await shown(other));
   assertQuiet(page);
 });
-
-test("the first row of a comparison is the protocol that its heading is about", async (t) => {
-  const page = await visit(t, {});
-  await button(page, "Crash the leader").click();
-  await button(page, "More").click();
-  await page.locator("#compare").click();
-  await headline(page, /^Raft stalls for a while\. One other protocol stays stalled\.$/);
-  assert.equal(await page.locator(".runs").getByRole("button").first().innerText(), "Raft");
-});

@@ -154,23 +154,6 @@ test("a link opens the same moment, on the page and on the command line", async 
   await page.context().close();
 });
 
-test("a link to a comparison opens the comparison", async () => {
-  const page = await openPaused();
-  await press(page, "c");
-  await choose(page, "Compare with other protocols");
-  await button(page, "three kinds of network").click();
-  // The comparison of protocols stalls, too, and its headline can outlast the click.
-  const result = /^Raft .* network/;
-  const there = await headline(page, result);
-  await button(page, "Share").click();
-  const address = new URL(await page.getByLabel("Link").inputValue()).hash;
-  const other = await openPaused({ address });
-  assert.equal(await headline(other, result), there);
-  assertQuiet(other);
-  await other.context().close();
-  await page.context().close();
-});
-
 test("scenarios and files open without a connection, and the page goes on", async () => {
   const page = await openPaused();
   await page.context().setOffline(true);

@@ -225,7 +225,7 @@ test("the back button leads from another view to the run, and keeps the answer o
   for (const view of ["#compare", "#clients"]) {
     await button(page, "More").click();
     await page.locator(view).click();
-    await page.waitForURL(/compare=|screen=/);
+    await page.locator(".lanes").or(button(page, "Show the nodes")).waitFor();
     await page.goBack();
     await nodes(page, /crashed/).waitFor();
     assert.equal(await shown(), left);

@@ -169,20 +169,6 @@ test("all of total order fits a window of 1280 by 720", async () => {
   await page.context().close();
 });
 
-test("a comparison opens on a crash, and its address keeps another fault", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
-  await choose(page, "Compare with other protocols");
-  await says(page.locator(".faults"), /the leader crashes/);
-  await button(page, "minority cut off").click();
-  await page.waitForURL(/fault=partition/);
-  await page.reload();
-  await says(page.locator(".faults"), /the leader and one follower are cut off/);
-  await button(page, "three kinds of network").click();
-  await says(page.locator("h1"), /^Raft .* network/);
-  assertQuiet(page);
-  await page.context().close();
-});
-
 test("a cut ends synchrony in the header and in the guarantees, and takes GST back", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });
   await pick(page, "network", 0);

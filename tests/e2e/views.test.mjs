@@ -31,10 +31,10 @@ const VIEWS = [
   dialog("Keys"),
   ["history", (page) => choose(page, "Diagram"), (page) => choose(page, "Diagram")],
   ["clients", (page) => choose(page, "Clients"), (page) => button(page, "Show the nodes").click()],
-  ["comparison", async (page) => {
+  ["lanes", async (page) => {
     await choose(page, "Compare with other protocols");
-    await page.getByRole("heading", { name: /^All six|stall/ }).waitFor();
-  }, (page) => button(page, "Back to the run").click()],
+    await page.locator("#lane-3-node-0").waitFor();
+  }, (page) => page.goBack().then(() => page.locator("#node-0").waitFor())],
   ["scenarios", (page) => choose(page, "Scenarios"), (page) => choose(page, "Playground")],
   ["a cut network", async (page) => {
     await choose(page, "Partition the network");

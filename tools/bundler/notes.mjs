@@ -41,5 +41,7 @@ function inlineScenario(figure) {
   const path = attribute(figure, "src");
   if (!path) return;
   figure.attrs = figure.attrs.filter(({ name }) => name !== "src");
-  setAttribute(figure, "json", JSON.stringify(JSON.parse(readFileSync(join(BOOK, "src", path), "utf8"))));
+  const text = readFileSync(join(BOOK, "src", path), "utf8");
+  if (path.endsWith(".link")) setAttribute(figure, "link", text.trim());
+  else setAttribute(figure, "json", JSON.stringify(JSON.parse(text)));
 }

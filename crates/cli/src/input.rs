@@ -41,6 +41,9 @@ impl Source {
     pub(crate) fn recording(&self) -> Result<Recording> {
         let (recording, warning) = Recording::from_file(resolve_source(&self.source)?.as_bytes())?;
         warning.into_iter().for_each(notice);
+        if recording.side_by_side.is_some() {
+            notice("this link shows lanes; using the run that they repeat. For one lane, open it alone and share that");
+        }
         Ok(recording)
     }
 

@@ -63,11 +63,16 @@ pub fn on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Resul
             return Err(ComparisonError::ProtocolSpecificStep { index, protocol: scenario.protocol.id });
         }
     }
+    Ok(convert_settings(scenario, protocol))
+}
+
+/// Works like [`on_protocol`], but does not check the script.
+pub fn convert_settings(scenario: &Scenario, protocol: &'static AnyProtocol) -> Scenario {
     let mut converted = Scenario { protocol, variant: "correct", ..scenario.clone() };
     converted.settings.retain(|(name, value)| {
         protocol.settings.iter().any(|setting| setting.name == *name && accepts_value(setting, *value))
     });
-    Ok(converted)
+    converted
 }
 
 /// Returns whether `setting` accepts a value that was given to another protocol.

@@ -39,10 +39,10 @@
 
 pub mod check;
 pub mod clients;
-pub mod compare;
 pub mod controls;
 pub mod forms;
 pub mod glossary;
+pub mod lanes;
 pub mod map;
 pub mod network_panel;
 pub mod player;

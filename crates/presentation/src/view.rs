@@ -2,6 +2,7 @@
 //!
 //! Its parts implement `PartialEq`, so that a UI component is rendered again only if its part has changed.
 
+use crate::lanes::Mark;
 use crate::timeline::clock::Clock;
 use crate::timeline::curve;
 use crate::timeline::status::PlaybackStatus;
@@ -14,6 +15,7 @@ use consensus_narration::details::properties::Properties;
 use consensus_narration::headline::Headline;
 use consensus_narration::{events, moment};
 use consensus_protocols::protocol::NodeId;
+use consensus_simulation::account::Outage;
 use consensus_views::perspective::{KnownWorlds, Perspective};
 use consensus_views::protocols::logs::{Logs, LogsBuilder};
 use consensus_views::protocols::past::Past;
@@ -78,22 +80,50 @@ pub struct View {
     pub held: Vec<bool>,
     /// The number of user interventions at the time when `held` was evaluated.
     pub held_after: usize,
+    /// The runs that are shown side by side in place of this one.
+    pub lanes: Vec<LaneView>,
+}
+
+/// What one of several runs side by side shows.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LaneView {
+    pub name: String,
+    /// Whether menus and actions refer to the nodes of this lane.
+    pub is_active: bool,
+    /// The title of the latest beat.
+    pub beat: String,
+    /// How much is committed, as in "21 committed".
+    pub count: String,
+    pub marks: Vec<Mark>,
+    /// The newest first.
+    pub outages: Vec<Outage>,
+    /// The picture of the run, without a headline.
+    pub view: Rc<View>,
+}
+
+/// What the headline of a view says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum HeadlineKind {
+    /// The beat and the status, or the scenario's hint on what to watch.
+    WithHint,
+    WithoutHint,
+    /// Nothing, which spares the experiments on a stall.
+    Empty,
 }
 
 impl View {
     /// Computes the view of `session` at its cursor, the current playback position.
     pub fn of(session: &mut Session, status: PlaybackStatus, options: ViewOptions, cache: &mut ViewCache) -> View {
-        let may_show_hint = true;
-        View::with_hint(session, status, options, cache, may_show_hint)
+        View::with_headline(session, status, options, cache, HeadlineKind::WithHint)
     }
 
-    /// Works like [`View::of`], but lets the caller withhold the scenario's hint on what to watch.
-    pub(crate) fn with_hint(
+    /// Works like [`View::of`], but lets the caller choose the headline.
+    pub(crate) fn with_headline(
         session: &mut Session,
         status: PlaybackStatus,
         options: ViewOptions,
         cache: &mut ViewCache,
-        may_show_hint: bool,
+        headline_kind: HeadlineKind,
     ) -> View {
         let has_ended = session.next_at().is_none();
         let session = &*session;
@@ -112,12 +142,13 @@ impl View {
         let picture = Picture::of(&perspective, &cluster, &cache.past, options.columns);
 
         let mut headline = match options.perspective {
+            _ if headline_kind == HeadlineKind::Empty => Headline::default(),
             Some(viewer) => Headline::of_perspective(&perspective, &cluster, viewer),
             None => Headline::of(session, displayed_time, &picture, violation.as_ref(), &mut cache.latest),
         };
-        if is_global {
+        if is_global && headline_kind != HeadlineKind::Empty {
             // A titled scenario supplies the headline, with its author's hint around the moment that it demonstrates.
-            let show_hint = may_show_hint && moment::lasts(session, displayed_time);
+            let show_hint = headline_kind == HeadlineKind::WithHint && moment::lasts(session, displayed_time);
             moment::introduce(&mut headline, session, show_hint);
         }
 
@@ -142,6 +173,7 @@ impl View {
             // The player tracks the conditions of lessons, and fills in these two fields.
             held: Vec::new(),
             held_after: 0,
+            lanes: Vec::new(),
         };
         view.fill_open_panel(session, options, cache);
         view

@@ -1,18 +1,20 @@
 //! Describes the faults of a run, and repeats them in another run.
 
 mod roles;
+mod shared;
 
 pub use crate::simulation::fault_roles::{
-    ByzantineRole, FaultRoles, StepRole, hit_nodes, is_repair, sides, with_nodes,
+    ByzantineRole, FaultRoles, StepRole, hit_nodes, is_repair, named_nodes, sides, with_nodes,
 };
 pub use crate::simulation::role_binder::Deviation;
 pub use roles::substitute_leader;
 
 use crate::scenario::{Action, Pattern, Scenario, Step, Verb, bounds};
+use crate::simulation::values::parse_membership;
 use crate::simulation::{Options, StepOrigin, World};
 use crate::sorting::CompactSort;
 use consensus_protocols::protocol::liars::is_byzantine_setting;
-use consensus_protocols::protocol::{NodeId, Problem};
+use consensus_protocols::protocol::{MAX_NODES, NodeId, Problem};
 use roles::Resizing;
 use std::sync::Arc;
 
@@ -107,9 +109,10 @@ impl FaultSchedule {
         &self.roles
     }
 
-    /// Returns the node that led when a step of the [source](FaultSchedule::source) was executed.
-    pub fn role_of(&self, at_us: u64, verb: &Verb) -> Option<&StepRole> {
-        self.roles.steps.iter().find(|role| role.at_us == at_us && role.verb == *verb)
+    /// Adds faults that this run has lost already, because it is a replay itself.
+    pub fn with_omissions(mut self, omissions: impl IntoIterator<Item = Omission>) -> FaultSchedule {
+        self.unscriptable.extend(omissions);
+        self
     }
 
     /// Returns the run's scenario with all its faults.
@@ -211,6 +214,12 @@ impl FaultReplay {
         if self.scenario.protocol != source.protocol && is_protocol_specific(&step.verb) {
             return false;
         }
+        if source.protocol.can_change_members()
+            && changes_members(&step.verb)
+            && !self.scenario.protocol.can_change_members()
+        {
+            return false;
+        }
         Scenario { script: vec![step.clone()], ..self.scenario.clone() }.checked().is_ok()
     }
 
@@ -276,6 +285,11 @@ fn proposes_at(step: &Step, proposer: NodeId) -> bool {
     matches!(step.verb, Verb::Propose { node, .. } | Verb::ProposeOnce { node, .. } if node == proposer)
 }
 
+/// Returns whether a step sends a command such as `remove n4`.
+pub fn changes_members(verb: &Verb) -> bool {
+    matches!(verb, Verb::Propose { value, .. } | Verb::ProposeOnce { value, .. } if parse_membership(value, MAX_NODES).is_some())
+}
+
 /// Returns whether a step names a kind of message or a timer, which only one protocol has.
 pub fn is_protocol_specific(verb: &Verb) -> bool {
     match verb {
@@ -285,6 +299,12 @@ pub fn is_protocol_specific(verb: &Verb) -> bool {
         | Verb::Deliver { pattern, .. } => matches!(pattern, Pattern { kind: Some(_), .. }),
         verb => matches!(verb, Verb::Fire { .. }),
     }
+}
+
+/// Returns the steps of the script that have been executed, with their times in µs and their nodes.
+pub fn applied(world: &World) -> impl Iterator<Item = (u64, &Verb)> {
+    let scripted = world.attempts().filter(|attempt| attempt.origin == StepOrigin::Script);
+    scripted.filter_map(|attempt| Some((attempt.at_us, attempt.resolved.as_ref()?)))
 }
 
 /// Returns the steps of the script that have found no node to apply to, such as a crash of the leader while none led.

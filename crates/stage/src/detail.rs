@@ -34,11 +34,13 @@ pub struct Detail {
     /// The topics that may appear. A lesson must introduce some first.
     allowed: Topics,
     shows_everything: bool,
+    is_lane: bool,
 }
 
 impl Detail {
     /// The level of the Details switch.
-    pub const ALL: Detail = Detail { topics: Topics::ALL, allowed: Topics::ALL, shows_everything: true };
+    pub const ALL: Detail =
+        Detail { topics: Topics::ALL, allowed: Topics::ALL, shows_everything: true, is_lane: false };
 
     /// The level of an exported figure, which labels the terms and the columns by itself.
     pub(crate) const FIGURE: Detail = Detail {
@@ -69,7 +71,26 @@ impl Detail {
             (Topic::Gst, true),
         ];
         let of_state = rules.into_iter().filter(|(_, is_shown)| *is_shown).map(|(topic, _)| topic).collect();
-        Detail { topics: topics.union(of_state), allowed: Topics::ALL, shows_everything: false }
+        Detail { topics: topics.union(of_state), allowed: Topics::ALL, shows_everything: false, is_lane: false }
+    }
+
+    /// Returns the level for one of several runs side by side, which has no labels between its rows.
+    pub fn of_lane(cluster: &Cluster) -> Detail {
+        let attention = Attention {
+            cluster,
+            topics: Topics::NONE,
+            has_task: false,
+            is_stalled: false,
+            follows_steps: false,
+            inspects: false,
+        };
+        let allowed = [Topic::NodeTerms, Topic::Timers, Topic::Votes].into_iter().collect();
+        Detail { allowed, is_lane: true, ..Detail::of(attention) }
+    }
+
+    /// Returns whether this is the level of [`Detail::of_lane`].
+    pub fn is_lane(self) -> bool {
+        self.is_lane
     }
 
     /// Hides the topics that a lesson has not introduced. `taught` has those of its steps up to the current one.

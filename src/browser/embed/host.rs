@@ -19,7 +19,7 @@ use crate::browser::play::playback::Playback;
 use crate::browser::play::print;
 use crate::browser::play::state::PlayState;
 use crate::route::{Pane, Route};
-use consensus_figures::figure::{Figure, Request};
+use consensus_figures::figure::Request;
 use consensus_narration::beats::Beat;
 use consensus_presentation::player::{Caption, Player};
 use consensus_simulation::scenario::library;
@@ -270,10 +270,7 @@ impl Remote {
 
     /// Returns the figure of this moment, as SVG.
     pub fn figure(&self) -> Result<String, JsValue> {
-        Playback::of(&self.cx).query(|player| {
-            let request = Request { perspective: player.perspective(), ..Request::default() };
-            Ok(Figure::try_of(player.session(), player.shown(), &request).map_err(to_exception)?.svg())
-        })
+        Playback::of(&self.cx).query(|player| print::figure(player, Request::default())).map_err(to_exception)
     }
 
     /// Returns the SVG figure to print in place of the iframe, if it shows a run that can be drawn.

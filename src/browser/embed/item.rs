@@ -21,8 +21,8 @@ pub(crate) fn pin_embedded_item(cx: &AppContext) {
     let state = cx.get::<ScreenState>();
     let item = match (&state.screen, state.screen.destination()) {
         (Screen::Run, _) => {
-            let recording = Playback::of(cx)
-                .read(|session, shown_us| Recording { left_at_us: Some(shown_us), ..session.recording() });
+            let recording =
+                Playback::of(cx).query(|player| Recording { left_at_us: Some(player.shown()), ..player.recording() });
             Some(PinnedContent::Run(Rc::new(recording), state.layout))
         }
         (_, Destination::Page(Page::Position { .. })) => Some(PinnedContent::Other),

@@ -4,6 +4,7 @@ use crate::browser::library::courses::LoadError;
 use crate::browser::platform::files::JavaScriptError;
 use consensus_engine::learning::DocumentError;
 use consensus_presentation::clients::history_file::HistoryFileError;
+use consensus_presentation::lanes::{Comparison, OldLinkError};
 use consensus_presentation::player::StartError;
 use consensus_protocols::protocol::SettingsError;
 use consensus_simulation::input::FileError;
@@ -24,6 +25,8 @@ pub(crate) enum ActionError {
     UnknownScenario { name: String },
     #[error("No protocol called “{id}” comes with the playground.")]
     UnknownProtocol { id: String },
+    #[error("No comparison is called “{id}”. Choose one of: {}.", Comparison::ALL.map(Comparison::id).join(", "))]
+    UnknownComparison { id: String },
     #[error("The glossary has no run for “{id}”.")]
     UnknownExample { id: String },
     #[error("{}", practice::words::unknown_kind(.id))]
@@ -69,6 +72,8 @@ pub(crate) enum ActionError {
     Recording(#[from] RecordingError),
     #[error(transparent)]
     Settings(#[from] SettingsError),
+    #[error(transparent)]
+    OldLink(#[from] OldLinkError),
     #[error(transparent)]
     Start(#[from] StartError),
     #[error(transparent)]

@@ -98,7 +98,7 @@ pub(crate) fn is_offered(library: &CourseState, route: &Route) -> bool {
 pub(crate) fn feature_of(state: &ScreenState) -> Option<Feature> {
     match (&state.screen, state.screen.destination()) {
         (Screen::Run, _) if state.layout.pane.compares() => {
-            features().into_iter().find(|feature| matches!(feature.route.layout.pane, Pane::Compare(_)))
+            features().into_iter().find(|feature| feature.route.layout.pane == Pane::Costs)
         }
         (_, Destination::Page(page)) => {
             let parent_route = Route::from(match page {

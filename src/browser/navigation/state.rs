@@ -32,6 +32,8 @@ pub(crate) enum Overlay {
     Nodes,
     /// The network model picker.
     Models,
+    /// The settings of the lane with this index.
+    Lane(usize),
     /// The description of the scenario.
     Story,
     /// The settings of the run.

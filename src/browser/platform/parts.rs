@@ -7,7 +7,7 @@
 use crate::route::{Destination, Layout, Page, Route};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::json;
-use consensus_simulation::scenario::program::protocol_id;
+use consensus_simulation::scenario::program::{self, protocol_id};
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -34,7 +34,7 @@ pub(crate) enum Part {
     Runs,
     /// Opens any step of a lesson, and grades a choice.
     Lessons,
-    /// Has the map, the slides, and everything else that an embedded run or lesson can do.
+    /// Has the map, the slides, the lanes, and everything else that an embedded run or lesson can do.
     Embeds,
     /// Has the other screens and the tools.
     Rest,
@@ -61,7 +61,7 @@ impl Part {
             Destination::Run => Part::First,
             Destination::Scenario(_) | Destination::Protocol(_) => Part::Runs,
             Destination::Lesson(..) | Destination::ReleasedStep(..) => Part::Lessons,
-            Destination::Page(Page::Map { .. }) | Destination::Deck(..) => Part::Embeds,
+            Destination::Page(Page::Map { .. }) | Destination::Deck(..) | Destination::Lanes(_) => Part::Embeds,
             _ => Part::Rest,
         }
     }
@@ -69,7 +69,8 @@ impl Part {
     /// Returns the last part needed to open a link or the text of a file.
     pub(crate) fn for_text(text: &str) -> Part {
         if protocol_id(text).is_some_and(|id| registry::find(&id).is_some()) {
-            return Part::Runs;
+            let has_lanes = program::recording(text).is_ok_and(|recording| recording["side_by_side"].is_object());
+            return if has_lanes { Part::Embeds } else { Part::Runs };
         }
         let is_lesson =
             json::resembles(text) && json::parse(text.as_bytes()).is_ok_and(|file| file["steps"].is_array());

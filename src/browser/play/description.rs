@@ -42,7 +42,9 @@ pub(crate) fn describe_clicked(cx: &AppContext, event: &MouseEvent) -> bool {
             let text = playback.change(|player| player.describe_entry(node, twin, index));
             let is_committed = anchor.matches(".stripes, .confirmed, .unheard").unwrap_or(false);
             let commit_event = playback.read(|session, _| spacetime::confirmed_at(session, index));
-            (text, if is_committed { commit_event } else { None })
+            // The diagram shows a single run.
+            let has_diagram = playback.query(|player| player.side_by_side().is_none());
+            (text, if is_committed && has_diagram { commit_event } else { None })
         }
     };
     let Some(text) = text else { return false };

@@ -105,12 +105,6 @@ pub(crate) fn Headline(props: &HeadlineProps) -> Html {
     let is_played_by_hand = run.is_story() && !has_violation && !props.has_captions;
     let has_suggestions = props.suggests_actions && !is_played_by_hand;
     let byzantine_tool = byzantine_tool(&cx, &run);
-    // An embed links to its run in the full page. The link is not updated during playback.
-    let paused_hash = (!run.view.clock.playing).then(|| run.view.hash.clone());
-    let full_page_link = use_memo((*embed, paused_hash, *is_detailed), |_| {
-        let layout = Layout { perspective: run.perspective(), is_detailed: *is_detailed, ..Layout::default() };
-        embed.then(|| link_of(&run, layout).unwrap_or_default())
-    });
     let [title_lang, lead_lang] = run.options.languages.clone();
 
     // A violation hides the faults, but the user can still reconfigure an existing Byzantine node.
@@ -148,10 +142,8 @@ pub(crate) fn Headline(props: &HeadlineProps) -> Html {
                     { controls::network::step_button(&cx, verb, Some("network-step"), "button second") }
                 }
                 { children.clone() }
-                if let Some(link) = &*full_page_link {
-                    <a class="link" id="in-full" href={format!("./{}{link}", address::file_name())} target="_blank">
-                        { words::IN_FULL }
-                    </a>
+                if *embed {
+                    <FullPageLink is_detailed={*is_detailed} />
                 }
                 if let Some(notice) = notice {
                     { notice_line(&cx, notice) }
@@ -162,6 +154,26 @@ pub(crate) fn Headline(props: &HeadlineProps) -> Html {
                     onclick={cx.on_with(Overlay::Faults, open_overlay)}>{ ADD_FAULT }</button>
             }
         </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct FullPageLinkProps {
+    pub is_detailed: bool,
+}
+
+/// Renders an embed's link to its run in the full page. The link is not updated during playback.
+#[component]
+pub(crate) fn FullPageLink(&FullPageLinkProps { is_detailed }: &FullPageLinkProps) -> Html {
+    let run = use_run();
+    let paused_hash = (!run.view.clock.playing).then(|| run.view.hash.clone());
+    let link = use_memo((paused_hash, is_detailed), |_| {
+        link_of(&run, Layout { perspective: run.perspective(), is_detailed, ..Layout::default() }).unwrap_or_default()
+    });
+    html! {
+        <a class="link" id="in-full" href={format!("./{}{link}", address::file_name())} target="_blank">
+            { words::IN_FULL }
+        </a>
     }
 }
 

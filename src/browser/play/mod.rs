@@ -7,6 +7,7 @@ pub(super) mod controls;
 pub(super) mod description;
 pub(super) mod figure;
 pub(super) mod headline;
+pub(super) mod lanes;
 pub(super) mod lookahead;
 pub(super) mod panels;
 pub(super) mod planning;

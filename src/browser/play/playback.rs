@@ -11,7 +11,7 @@ use consensus_engine::session::Session;
 use consensus_presentation::player::pace::SLOW;
 use consensus_presentation::player::{Player, continue_examining_stall, is_examining_stall};
 use consensus_presentation::view::{View, ViewOptions};
-use consensus_simulation::scenario::Scenario;
+use consensus_simulation::scenario::{Recording, Scenario};
 use consensus_stage::traffic::DETAILED as MAX_DETAILED_MESSAGES;
 use consensus_views::setup;
 use gloo::utils::window;
@@ -37,8 +37,7 @@ struct Inner {
     /// A copy of the player, until the player changes.
     snapshot: Option<Rc<Player>>,
     palette: Palette,
-    /// The canvas painters, each with the ID that `attach` returned.
-    painters: Vec<(u32, Box<dyn Paint>)>,
+    painters: Vec<Painter>,
     last_painter_id: u32,
     subscriber: Option<Callback<Rc<View>>>,
     /// Whether the last published view is out of date.
@@ -49,6 +48,14 @@ struct Inner {
     /// Whether a frame has been requested from the browser.
     frame_requested: bool,
     frame_callback: Option<Closure<dyn FnMut(f64)>>,
+}
+
+struct Painter {
+    /// The ID that `attach` returned.
+    id: u32,
+    /// The lane that it paints, or `None` for the single run.
+    lane: Option<usize>,
+    canvas: Box<dyn Paint>,
 }
 
 fn first_session() -> Session {
@@ -124,7 +131,10 @@ impl Playback {
     /// Changes the player, and shows the result in the next frame. `change` must not use this handle.
     pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Player) -> T) -> T {
         let result = change(self.0.borrow_mut().player_mut());
-        panic_panel::remember_run(self.read(|session, _| session.recording()));
+        panic_panel::remember_run(self.query(|player| Recording {
+            side_by_side: player.side_by_side().cloned(),
+            ..player.session().recording()
+        }));
         self.invalidate();
         result
     }
@@ -193,12 +203,12 @@ impl Playback {
         }
     }
 
-    /// Registers `painter` to be called in every frame. Returns the ID to pass to [`Playback::detach`].
-    pub(crate) fn attach(&self, painter: Box<dyn Paint>) -> u32 {
+    /// Has `canvas` paint the run, or one `lane`, in every frame. Returns the ID to pass to [`Playback::detach`].
+    pub(crate) fn attach(&self, canvas: Box<dyn Paint>, lane: Option<usize>) -> u32 {
         let mut inner = self.0.borrow_mut();
         inner.last_painter_id += 1;
         let id = inner.last_painter_id;
-        inner.painters.push((id, painter));
+        inner.painters.push(Painter { id, lane, canvas });
         drop(inner);
         self.invalidate();
         id
@@ -206,7 +216,7 @@ impl Playback {
 
     /// Removes a painter.
     pub(crate) fn detach(&self, id: u32) {
-        self.0.borrow_mut().painters.retain(|(painter_id, _)| *painter_id != id);
+        self.0.borrow_mut().painters.retain(|painter| painter.id != id);
     }
 
     /// Reads the colours from the style sheet again, and paints.
@@ -287,6 +297,9 @@ impl Inner {
     }
 
     fn publish_interval_ms(&self) -> f64 {
+        if self.player.side_by_side().is_some() {
+            return PUBLISH_INTERVAL_MS;
+        }
         if self.player.outruns_reading() {
             return READABLE_PUBLISH_INTERVAL_MS;
         }
@@ -310,10 +323,13 @@ impl Inner {
             return;
         }
         self.palette.load();
-        let (run, narration) = self.player.narrated_scene();
-        let scene = Scene { run, narration, publishes, palette: &self.palette };
-        for (_, painter) in &mut self.painters {
-            painter.paint(&scene);
+        for Painter { lane, canvas, .. } in &mut self.painters {
+            let player = match *lane {
+                Some(lane) => self.player.lane_mut(lane),
+                None => Some(&mut self.player),
+            };
+            let Some((run, narration)) = player.map(Player::narrated_scene) else { continue };
+            canvas.paint(&Scene { run, narration, publishes, palette: &self.palette });
         }
     }
 }

@@ -56,7 +56,28 @@ pub fn use_run() -> Run {
     use_context().expect("the shell provides the run")
 }
 
+/// The index of the lane that a component is in, if runs are shown side by side.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(crate) struct Lane(pub Option<usize>);
+
+impl Lane {
+    /// Returns the `id` of an element that each lane has.
+    pub(crate) fn element_id(self, name: &str) -> String {
+        self.0.map_or(name.to_owned(), |index| format!("lane-{index}-{name}"))
+    }
+}
+
+#[hook]
+pub fn use_lane() -> Lane {
+    use_context().unwrap_or_default()
+}
+
 impl Run {
+    /// Returns whether lanes are shown in place of this run.
+    pub(crate) fn has_lanes(&self) -> bool {
+        !self.view.lanes.is_empty()
+    }
+
     pub(crate) fn world(&self) -> &World {
         self.session().world()
     }

@@ -27,7 +27,7 @@ use super::canvas::{Report, Shared};
 use crate::browser::navigation::state::Tool;
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
-use crate::browser::play::run::use_run;
+use crate::browser::play::run::{Run, use_lane, use_run};
 use columns::use_name_widths;
 use consensus_narration::command::CommandView;
 use consensus_presentation::controls::menu::Target;
@@ -103,12 +103,35 @@ pub(crate) struct StageProps {
     /// Whether details are folded away before the page has to scroll.
     #[prop_or_default]
     pub fits_window: bool,
+    /// Whether this is one of several lanes, and an open menu belongs to another.
+    #[prop_or_default]
+    pub is_inactive: bool,
     /// The space–time diagram, which replaces the messages in flight to the left of the nodes.
     #[prop_or_default]
     pub past: Option<Html>,
 }
 
 impl StageProps {
+    /// Returns the properties that show a run without the markings of a lesson.
+    pub(crate) fn of(run: &Run, detail: Detail) -> StageProps {
+        let (view, world) = (&run.view, run.world());
+        yew::props!(StageProps {
+            cluster: view.cluster.clone(),
+            logs: view.logs.clone(),
+            overview: run.overview(),
+            detail,
+            picture: view.picture.clone(),
+            problem: run.scenario.protocol.problem,
+            tool: None::<Tool>,
+            violation: view.broken.clone(),
+            evidence: Rc::new(Evidence::of(world, &view.cluster, run.shown())),
+            held_back: HeldBack::all(world, view.cluster.perspective),
+            links: Rc::new(Links::of(world, &view.cluster)),
+            twins: TwinStates::of(world, &view.cluster, &view.logs),
+            labels: Rc::new(LogLabels::of(world, &view.logs)),
+        })
+    }
+
     /// Collects the input for the layout. `opened` is the node whose inbox is open.
     fn content<'a>(&'a self, inboxes: &'a Inboxes, opened: Option<NodeId>) -> Content<'a> {
         let mut content = Content::new(&self.cluster, &self.logs, &self.picture, self.problem, inboxes);
@@ -207,6 +230,7 @@ const DEFAULT_FONT_SIZE: f64 = 13.5;
 pub(crate) fn Stage(props: &StageProps) -> Html {
     let StageProps { cluster, logs, picture, tool, violation, twins, commands, past: diagram, .. } = props;
     let cx = use_app_context();
+    let lane = use_lane();
     let stage = use_node_ref();
     let rows = use_node_ref();
     let canvas = use_node_ref();
@@ -214,8 +238,9 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let opened = use_state_eq(|| None::<NodeId>);
     let shared = use_memo((), |()| Shared::default());
     // The canvas painter tracks the messages, and reports back which are waiting in each inbox.
-    let report = painter::use_painter(&canvas, &shared);
+    let report = painter::use_painter(&canvas, &shared, lane.0);
     let menu = menu::use_target();
+    let menu = if props.is_inactive { None } else { menu };
     painter::use_menu_target(&shared, menu);
     let inboxes = &report.inboxes;
     let playing = report.is_playing;
@@ -244,7 +269,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let table = props.table(&content, &board, playing && !report.is_fast);
     let work_key = props.work.as_ref().map(|work| format!("{} {}", work.stage_key, words::ONE_RECEIVER));
     html! {
-        <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click()}
+        <section {class} aria-label={lane.0.is_none().then_some(words::LABEL)} ref={stage} onclick={pointer.on_click()}
             onpointerdown={pointer.on_press()} onpointerup={pointer.on_release()}
             onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
             { diagram.clone() }
@@ -262,8 +287,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                     counts_replicas={props.detail.shows(Topic::Votes)}
                     asks_for_command={props.asks_for_command} on_open={opened.setter()} />
                 { notes::render(&board, cluster, twins.as_ref(), props.problem) }
-                <p class="hidden" id="links">{ props.links.as_ref().map(|links| links.describe().join(" ")) }</p>
-                <p class="key-hint" id="arrow-keys">{ words::ARROW_KEYS }</p>
+                <p class="hidden" id={lane.element_id("links")}>{ props.links.as_ref().map(|links| links.describe().join(" ")) }</p>
+                <p class="key-hint" id={lane.element_id("arrow-keys")}>{ words::ARROW_KEYS }</p>
                 { commands::render(&board, commands) }
                 // An `if` block always counts as one child. If the number of children changed, Yew would recreate the
                 // canvas.
@@ -280,7 +305,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             if let Some(violation) = violation {
                 { notes::broken_guarantee(violation, twins.as_ref()) }
             }
-            if diagram.is_none() {
+            if diagram.is_none() && !props.detail.is_lane() {
                 <legend::LegendView legend={board.legend.clone()} is_detailed={shows_everything} />
             }
         </section>

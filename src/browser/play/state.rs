@@ -4,7 +4,7 @@ use super::planning::PlanningJob;
 use super::playback::Playback;
 use crate::browser::platform::context::{AppContext, store};
 use consensus_checker::checker::lookahead::LookaheadReport;
-use consensus_presentation::view::View;
+use consensus_presentation::view::{LaneView, View};
 use consensus_simulation::scenario::{Recording, Scenario};
 use std::rc::Rc;
 
@@ -91,6 +91,10 @@ fn share_unchanged_parts(old: &View, new: &View) -> Rc<View> {
     fn reuse<T: PartialEq>(old: &Rc<T>, new: &Rc<T>) -> Rc<T> {
         if old == new { old.clone() } else { new.clone() }
     }
+    let share_lane = |(index, lane): (usize, &LaneView)| match old.lanes.get(index) {
+        Some(old) => LaneView { view: share_unchanged_parts(&old.view, &lane.view), ..lane.clone() },
+        None => lane.clone(),
+    };
     Rc::new(View {
         headline: reuse(&old.headline, &new.headline),
         broken: if old.broken == new.broken { old.broken.clone() } else { new.broken.clone() },
@@ -106,5 +110,6 @@ fn share_unchanged_parts(old: &View, new: &View) -> Rc<View> {
         hash: new.hash.clone(),
         held: new.held.clone(),
         held_after: new.held_after,
+        lanes: new.lanes.iter().enumerate().map(share_lane).collect(),
     })
 }

@@ -26,7 +26,7 @@ use crate::browser::play::panels::{details, network};
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::browser::play::state::{DeferredAction, LookaheadStatus, PlayState};
-use crate::browser::play::{description, figure, lookahead, planning};
+use crate::browser::play::{description, figure, lanes, lookahead, planning};
 use crate::browser::teach::state::stored_authoring_state;
 use crate::browser::teach::{authoring_bar, steps};
 use crate::browser::widgets::glossary;
@@ -133,8 +133,12 @@ fn Page(properties: &AppProps) -> Html {
     use_notice(&cx, &state.notice);
     keys::use_keys(&cx, embed);
     focus::use_focus(&run, &page, &state, &notes);
-    let shows_single_run = state.has_run() && !layout.pane.compares();
-    lookahead::use_lookahead(&cx, shows_single_run && play.lookahead.is_some(), (view.clock.event, view.hash.clone()));
+    let shows_run = state.has_run() && !layout.pane.compares();
+    lookahead::use_lookahead(
+        &cx,
+        shows_run && !run.has_lanes() && play.lookahead.is_some(),
+        (view.clock.event, view.hash.clone()),
+    );
     use_view_options(&cx, &state);
 
     use_effect_with((page.clone(), run.scenario.nodes), |(page, nodes)| {
@@ -143,7 +147,7 @@ fn Page(properties: &AppProps) -> Html {
         }
     });
 
-    let class = page_classes(&state, embed);
+    let class = classes!(page_classes(&state, embed), (shows_run && run.has_lanes()).then_some("with-lanes"));
     let lookahead = play.lookahead.as_ref().and_then(LookaheadStatus::found);
     html! {
         <ContextProvider<Run> context={run.clone()}>
@@ -169,7 +173,7 @@ fn Page(properties: &AppProps) -> Html {
                     <network::NetworkPanel {embed} can_replay={state.activity().is_none()} />
                 }
                 // Hide the playback controls while a lesson waits for an answer.
-                if shows_single_run && !state.activity().is_some_and(Activity::awaits_answer) {
+                if shows_run && !state.activity().is_some_and(Activity::awaits_answer) {
                     <playback_bar::PlaybackBar {embed} />
                 }
                 if let Some(DeferredAction { job, resume }) = &play.deferred {
@@ -247,6 +251,7 @@ fn OpenDialog() -> Html {
         Overlay::Square(square) => html! { <map::Theorem square={*square} /> },
         Overlay::Keys => keys::keys(cx, preferences.shortcuts_enabled),
         Overlay::Templates => workbench.workbench.iter().map(|bench| screen::templates::dialog(cx, bench)).collect(),
+        Overlay::Lane(index) => html! { <lanes::dialog::LaneDialog index={*index} /> },
         Overlay::More => html! { <more::More /> },
         // These overlays are rendered by the components that open them.
         Overlay::PositionFigure | Overlay::PositionQuestion => html! {},

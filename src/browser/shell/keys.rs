@@ -111,7 +111,9 @@ fn handle_playback_key(cx: &AppContext, event: &KeyboardEvent, is_presenting: bo
         "Home" => playback.change(Player::home),
         "End" => playback.change(Player::end),
         "c" => {
-            if let Some(node) = playback.view().cluster.leaders().first().map(|leader| leader.id) {
+            let view = playback.view();
+            let shown = view.lanes.iter().find(|lane| lane.is_active).map_or(&view, |lane| &lane.view);
+            if let Some(node) = shown.cluster.leaders().first().map(|leader| leader.id) {
                 perform(cx, Verb::Crash { node });
             }
         }

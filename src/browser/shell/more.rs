@@ -9,6 +9,7 @@ use crate::browser::navigation::state::{Overlay, ScreenState};
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
 use crate::browser::platform::preferences::{self, Preferences, Theme};
+use crate::browser::play::actions::lanes::compare;
 use crate::browser::play::actions::layout::{set_details, show_pane};
 use crate::browser::play::controls::changes;
 use crate::browser::play::playback::Playback;
@@ -18,10 +19,11 @@ use crate::browser::widgets::dialog::Dialog;
 use crate::route::Pane;
 use consensus_narration::details::{self, Details};
 use consensus_position::Position;
-use consensus_presentation::compare::Kind;
+use consensus_presentation::lanes::{self, Comparison};
 use consensus_presentation::player::goal::{GOALS, Goal};
 use consensus_presentation::timeline;
 use consensus_protocols::protocol::Problem;
+use consensus_simulation::scenario::side_by_side::SideBySide;
 use consensus_views::labels::dialog as words;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -74,14 +76,8 @@ fn feature_list(cx: &AppContext, run: &Run, state: &ScreenState) -> Html {
         }
     };
     let show_messages = cx.on(|cx| set_details(cx, Some(Details::Messages)));
-    let compare_item = |kind: &Kind| {
-        let onclick = cx.on_with(Pane::Compare(*kind), show_pane);
-        html! {
-            <li>
-                <button type="button" id="compare" {onclick}>{ consensus_presentation::compare::words::OPEN }</button>
-            </li>
-        }
-    };
+    let is_broadcast = run.scenario.protocol.problem == Problem::Broadcast;
+    let compare = cx.on_with(if is_broadcast { Comparison::Orders } else { Comparison::Logs }, compare);
     let show_clients = cx.on(|cx| show_pane(cx, Pane::Clients));
     let show_diagram = cx.on(|cx| show_pane(cx, Pane::Diagram));
     let panel_item = |name: &'static str, panel: Details| {
@@ -100,7 +96,9 @@ fn feature_list(cx: &AppContext, run: &Run, state: &ScreenState) -> Html {
             { panel_item(timeline::words::EVENTS, Details::Events) }
             <li><button type="button" id="clients" onclick={show_clients}>{ timeline::words::CLIENTS }</button></li>
             { overlay_item("check", timeline::words::CHECK, Overlay::Check) }
-            { for Kind::of(&run.scenario).first().map(compare_item) }
+            if state.activity().is_none() && SideBySide::supports(&run.scenario) {
+                <li><button type="button" id="compare" onclick={compare}>{ lanes::words::OWN_RUN }</button></li>
+            }
             // The position editor's analysis would give away the solution of a lesson or challenge.
             if state.activity().is_none() && Position::supports_protocol(run.scenario.protocol.id) {
                 <li>

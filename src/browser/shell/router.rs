@@ -23,7 +23,8 @@ use crate::browser::navigation::state::{Activity, Overlay, PinnedContent, Screen
 use crate::browser::platform::address::{self, HistoryEntry};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
-use crate::browser::play::actions::layout::{apply_layout, open_share, set_pane};
+use crate::browser::play::actions::lanes::open_lanes;
+use crate::browser::play::actions::layout::{apply_layout, open_share};
 use crate::browser::play::actions::planning::{finish_planning, plan_link};
 use crate::browser::play::actions::screens::{
     leads_to_suspended_run, open_link_when_planned, open_trusted_link, resume_suspended_run, set_screen,
@@ -32,15 +33,15 @@ use crate::browser::play::actions::screens::{
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::{LookaheadStatus, PlayState};
 use crate::browser::workbench::actions::enter_workbench;
-use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
+use crate::route::{Destination, Dialog, Layout, Page, Route};
 use consensus_presentation::clients;
 use consensus_presentation::clients::history_file::JudgedHistory;
-use consensus_presentation::compare::Kind;
 use consensus_presentation::glossary::{self, Tool};
+use consensus_presentation::lanes::Comparison;
 use consensus_presentation::player::Player;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::program::protocol_id;
-use consensus_simulation::scenario::{RecordingError, json, library, program};
+use consensus_simulation::scenario::{Recording, RecordingError, json, library, program};
 use consensus_views::setup;
 use std::rc::Rc;
 
@@ -95,7 +96,7 @@ fn has_progress(cx: &AppContext) -> bool {
 
 /// Returns whether the run is the default one, with no interventions.
 fn is_untouched_default_run(cx: &AppContext) -> bool {
-    Playback::of(cx).read(|session, _| session.interventions().is_empty() && *session.scenario() == setup::opening())
+    Playback::of(cx).query(|player| player.has_run_of(&Recording::new(setup::opening())))
 }
 
 fn navigate(cx: &AppContext, route: Route) {
@@ -199,6 +200,10 @@ fn open_route(cx: &AppContext, route: &Route) -> Result<(), ActionError> {
                 Playback::of(cx).change(Player::narrate_first_election);
             }
         }
+        (Destination::Lanes(id), _) => {
+            let comparison = Comparison::find(id).ok_or_else(|| ActionError::UnknownComparison { id: id.clone() })?;
+            open_lanes(cx, comparison.example(setup::opening().protocol))?;
+        }
         (Destination::Workbench(key), Some(_)) => open_link(cx, &route.fragment(), Screen::Workbench(key.clone()))?,
         (Destination::Workbench(key), None) => enter_workbench(cx, Screen::Workbench(key.clone()), None),
         (Destination::Practice(kind, seed), _) => open_named_practice(cx, kind, seed.as_deref())?,
@@ -231,7 +236,7 @@ fn open_example(cx: &AppContext, id: &str) -> Result<(), ActionError> {
     start_in_playground(cx, &scenario)?;
     match example.tool {
         Some(Tool::Check) => open_overlay(cx, Overlay::Check),
-        Some(Tool::Compare) => set_pane(cx, Pane::Compare(Kind::Protocols)),
+        Some(Tool::Compare) => open_lanes(cx, Comparison::Logs.of(Playback::of(cx).query(Player::recording)))?,
         Some(Tool::Share) => open_share(cx),
         Some(Tool::Lookahead) => cx.update(|play: &mut PlayState| play.lookahead = Some(LookaheadStatus::Waiting)),
         _ => {}

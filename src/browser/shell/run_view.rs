@@ -17,22 +17,17 @@ use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::play::controls::{command, run_sentence};
 use crate::browser::play::run::{Run, RunHandlers, RunOptions, use_run};
 use crate::browser::play::state::PlayState;
-use crate::browser::play::{beats, headline, lookahead, printed, spacetime, stage};
+use crate::browser::play::{beats, headline, lanes, lookahead, printed, spacetime, stage};
 use crate::browser::widgets::notice::notice_line;
 use crate::browser::workbench::screen;
 use crate::route::Pane;
 use consensus_engine::learning::lesson::Answer;
 use consensus_presentation::player::{Player, figure_headline};
 use consensus_protocols::protocol::Problem;
-use consensus_stage::evidence::Evidence;
-use consensus_stage::links::Links;
-use consensus_stage::log_labels::LogLabels;
 use consensus_teaching::deck::may_still_ask;
 use consensus_teaching::deck::words::BROKEN_VARIANT;
 use consensus_teaching::learning::course::Wanted;
 use consensus_views::labels;
-use consensus_views::protocols::broadcast::held_back::HeldBack;
-use consensus_views::protocols::twins::TwinStates;
 use consensus_views::protocols::work::OpenWork;
 use consensus_views::setup::restart;
 use std::rc::Rc;
@@ -67,9 +62,8 @@ pub(super) fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Htm
 
     let main = match pane {
         _ if shows_lesson_summary => html! {},
-        Pane::Compare(kind) => return compare::screen(cx, run, kind, state.layout.fault),
-        Pane::Costs => return compare::chart(cx, run, pane, html! { <CostChart /> }),
-        Pane::Delays => return compare::chart(cx, run, pane, html! { <DelayChart /> }),
+        Pane::Costs => return compare::chart(cx, pane, html! { <CostChart /> }),
+        Pane::Delays => return compare::chart(cx, pane, html! { <DelayChart /> }),
         Pane::Diagram => html! {
             <spacetime::SpacetimeDiagram explained={state.layout.explained} clocks={state.layout.clocks}
                 cluster={view.cluster.clone()} logs={view.logs.clone()} {problem}
@@ -78,6 +72,7 @@ pub(super) fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Htm
         Pane::Clients => {
             html! { <clients::Clients now={view.story.now} notice={state.notice.clone()} /> }
         }
+        Pane::Stage if run.has_lanes() => return lanes_screen(cx, run, state, embed, notes),
         Pane::Stage => stage_pane(run, &learn, state, fits_window),
     };
     let header = if in_workbench {
@@ -123,6 +118,41 @@ pub(super) fn RunScreen(RunScreenProps { embed, notes }: &RunScreenProps) -> Htm
                 { printed::rows() }
             }
         </>
+    }
+}
+
+/// Renders runs side by side, below the text of a lesson or else their menus and buttons.
+fn lanes_screen(cx: &AppContext, run: &Run, state: &ScreenState, embed: bool, notes: &help::Notes) -> Html {
+    let is_playground = matches!(state.screen, Screen::Run);
+    let has_menus = is_playground && (!embed || address::has_controls());
+    let caption = match (&state.screen, run.caption()) {
+        (Screen::Slide(_), _) => {
+            let slide = run.narration().map(|slide| (slide.caption.clone(), slide.text.clone())).unwrap_or_default();
+            Some((deck::slide_title(state).map_or(slide.0, str::to_owned), slide.1))
+        }
+        (_, Some(caption)) => Some((state.heading_of(run).unwrap_or_default().to_owned(), caption.text.clone())),
+        (_, None) => state.heading_of(run).map(|heading| (heading.to_owned(), String::new())),
+    };
+    let has_faults = has_menus || caption.is_none();
+    html! {
+        <>
+            if let Some(activity) = state.activity() {
+                { activity_header(cx, run, state, activity, notes.clone()) }
+            } else {
+                <lanes::header::Header overlay={state.overlay.clone()} notice={state.notice.clone()} {caption}
+                    {has_menus} {has_faults} {embed}>{ return_button(cx, state, run) }</lanes::header::Header>
+            }
+            <lanes::Lanes {has_menus} />
+            { printed::rows() }
+        </>
+    }
+}
+
+fn return_button(cx: &AppContext, state: &ScreenState, run: &Run) -> Html {
+    html! {
+        if let Some(label) = return_label(state, run) {
+            <button type="button" class="link" id="back-to-item" onclick={cx.on(return_to_item)}>{ label }</button>
+        }
     }
 }
 
@@ -206,11 +236,7 @@ pub(super) fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeade
             <headline::Headline {headline} {has_captions} notice={state.notice.clone()}
                 {embed} {by_hand} {field}
                 is_detailed={state.layout.is_detailed} {suggests_actions} {has_fixed_height}>
-                if let Some(label) = return_label(state, run) {
-                    <button type="button" class="link" id="back-to-item" onclick={cx.on(return_to_item)}>
-                        { label }
-                    </button>
-                }
+                { return_button(cx, state, run) }
             </headline::Headline>
             { lookahead::line(&play.lookahead) }
             { broken_rule(run, embed && !state.layout.is_detailed && !state.lecture_mode) }
@@ -222,9 +248,6 @@ pub(super) fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeade
 fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState, fits_window: bool) -> Html {
     let view = &run.view;
     let problem = run.scenario.protocol.problem;
-    // `work` is what the nodes have not delivered yet. `twins` are the two copies that simulate a Byzantine node.
-    let work = OpenWork::of(run.world(), view.cluster.perspective);
-    let twins = TwinStates::of(run.world(), &view.cluster, &view.logs);
     let wanted_answer = state.activity().and_then(Activity::asks_for);
     // With `Tool::Pick`, a click on a node answers the lesson's question.
     let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Pick) } else { state.tool };
@@ -235,19 +258,19 @@ fn stage_pane(run: &Run, learn: &LearnState, state: &ScreenState, fits_window: b
         Activity::Lesson(progress) => !activity.awaited().is_empty() && progress.finished(&view.held),
         Activity::Challenge(attempt) => attempt.met(),
     });
-    html! {
-        <stage::Stage {work} {twins} {problem} {tool} {detail} fits_window={fits_window && !is_detailed}
-            labels={Rc::new(LogLabels::of(run.world(), &view.logs))} overview={run.overview()}
-            evidence={Rc::new(Evidence::of(run.world(), &view.cluster, run.shown()))}
-            held_back={HeldBack::all(run.world(), view.cluster.perspective)}
-            links={Rc::new(Links::of(run.world(), &view.cluster))}
-            commands={run.commands()}
-            cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()}
-            predicted_nodes={state.lesson().map(LessonProgress::bets).unwrap_or_default()}
-            asks_for_command={wanted_answer == Some(Wanted::Command)} {solved}
-            correct_nodes={learn.right_answer.as_ref().map(|answer| answer.nodes()).unwrap_or_default()}
-            violation={if shows_violation { view.broken.clone() } else { None }} />
-    }
+    let props = stage::StageProps {
+        tool,
+        solved,
+        fits_window: fits_window && !is_detailed,
+        work: OpenWork::of(run.world(), view.cluster.perspective),
+        commands: run.commands(),
+        predicted_nodes: state.lesson().map(LessonProgress::bets).unwrap_or_default(),
+        asks_for_command: wanted_answer == Some(Wanted::Command),
+        correct_nodes: learn.right_answer.as_ref().map(|answer| answer.nodes()).unwrap_or_default(),
+        violation: if shows_violation { view.broken.clone() } else { None },
+        ..stage::StageProps::of(run, detail)
+    };
+    html! { <stage::Stage ..props /> }
 }
 
 /// Renders the rule that a deliberately broken protocol variant omits, and its source. The rule often gives away the
@@ -297,7 +320,7 @@ pub(super) fn shown_run(state: &ScreenState, play: &PlayState, player: Rc<Player
         can_start_again: !matches!(state.screen, Screen::Slide(_)),
         can_add_byzantine_node: state.lesson().is_none(),
         task_verbs: state.lesson().map(lesson::task_verbs).unwrap_or_default(),
-        node_offers_byzantine: matches!(state.screen, Screen::Run),
+        node_offers_byzantine: matches!(state.screen, Screen::Run) && play.view.lanes.is_empty(),
     };
     Run { player, view: play.view.clone(), scenario: play.scenario.clone(), options }
 }

@@ -73,7 +73,7 @@ pub(super) fn Share(&ShareProps { playing }: &ShareProps) -> Html {
     html! {
         <Dialog key="share" {title}>
             { fields }
-            if state.has_run() {
+            if state.has_run() && !run.has_lanes() {
                 { figure::opener() }
             }
         </Dialog>

@@ -267,7 +267,9 @@ const intervene = () => driver.click("#suggestion.intervenes").then(() => driver
 const OLD_LINK = text("../tests/support/testdata/golden.txt").match(/^link (\S+)/m)[1];
 /** A lesson whose step has only text, unlike those that are shipped. */
 const READING = JSON.stringify({ version: 1, id: "reading", title: "Reading", steps: [{ text: "A quorum votes. Watch it.", scenario: json("scenarios/raft-election.json") }] });
-const FIGURES = stems("../examples/mdbook/src/figures").map((name) => ({ file: text(`../examples/mdbook/src/figures/${name}.json`), heading: name }));
+const FIGURE_FILES = readdirSync(new URL("../examples/mdbook/src/figures", WWW)).filter((name) => !name.endsWith(".svg"));
+const FIGURES = FIGURE_FILES.map((name) => ({ file: text(`../examples/mdbook/src/figures/${name}`), heading: name }));
+const LANES = ["networks", "logs", "orders", "slow", "rule"].map((id) => `?lanes=${id}`);
 const COURSE = "?lessons=courses/paxos-and-raft.json";
 
 /** The visits for each part. */
@@ -317,6 +319,8 @@ const BY_PART = {
     { title: "keys on slides", act: tour(every(5, SLIDES), 0, pressEachKey) },
     { title: "the use of embeds", address: "/notes.html", act: embed(inFrame([...SCENARIOS, ...RARE_SCENARIOS]), named("paper figure next next previous"), tryEachControl) },
     { title: "an embed with controls", address: "?view=embed&controls=1", act: (page) => page.evaluate(useEmbeddedControls) },
+    { title: "lanes", act: tour(LANES, 20_000, pressEachKey) },
+    { title: "the use of embedded lanes", address: "/notes.html", act: embed(LANES.map((address) => ({ address })), named("paper next"), tryEachControl) },
     { title: "the map", address: "/notes.html", act: embed([{ address: "?page=map" }], named("paper"), useMap) },
     { title: "the map on its own page", address: "?page=map", act: settle },
     { title: "the course notes", address: "/notes.html", act: embed([...FIGURES, { link: OLD_LINK, at: 1 }], named("paper next"), tryEachControl) },

@@ -6,6 +6,7 @@ mod dials;
 mod example;
 mod forms;
 mod imports;
+mod lanes;
 mod networks;
 mod notes;
 mod openings;

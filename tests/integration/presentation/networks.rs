@@ -2,14 +2,13 @@
 //! a run is said to show is checked against its trace.
 
 use consensus_engine::session::Session;
-use consensus_presentation::compare::{self, Comparing, FaultChoice, Kind};
 use consensus_presentation::map::{Cell, Column, LIMIT_US, Map, Point, Row, SEEDS, Verdict, words};
 use consensus_presentation::player::Player;
 use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::{NodeId, Problem, TimingModel};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::properties::Status;
-use consensus_simulation::scenario::{Model, Recording, Scenario, Verb};
+use consensus_simulation::scenario::{Model, Scenario, Verb};
 use consensus_simulation::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
 use consensus_views::network::subjects::{is_about_clocks, is_about_delays};
 use consensus_views::network::{self, Outlook, Timing};
@@ -183,6 +182,9 @@ fn the_run_of_each_cell_shows_its_point() {
             session.properties().into_iter().find(|property| matches!(property.status, Status::Violated { .. }));
         assert_eq!(violated.is_some(), trial.point() == Point::Disagreement, "{name}");
         let opens_at = scenario.opens_at_us.unwrap_or(0);
+        if violated.is_some() {
+            assert!(watch(&scenario, 0).session().world().monitor().violated().is_none(), "{name} opens too late");
+        }
         let shown = match trial.point() {
             Point::OnTime => longest <= DELTA_US && progresses_after(opens_at),
             Point::SurvivesCrash => progresses_after(crashes[0].at),
@@ -373,29 +375,6 @@ fn delays_and_clocks_become_relevant_only_after_a_timing_fault() {
     assert_eq!(after(Verb::Cut { from: NodeId(2), to: NodeId(0) }), (false, false));
     assert_eq!(after(Verb::Destabilize(setup::beyond_timeouts(&setup::opening()))), (true, false));
     assert_eq!(after(Verb::Skew { node: NodeId(0), by_us: 200_000, ppm: 0 }), (true, true));
-}
-
-#[test]
-fn a_comparison_opens_on_a_fault_and_each_choice_has_its_effect() {
-    let fault_free = Recording::new(setup::opening());
-    let titles = |kind| {
-        let title = |choice: FaultChoice| {
-            let mut comparing = Comparing::new(choice.applied_to(fault_free.clone()).unwrap(), kind).unwrap();
-            while comparing.comparison.bars.iter().any(|bar| bar.still.is_empty()) && comparing.advance(10_000) {}
-            format!("{}: {}", choice.id(), compare::words::headline(&comparing.comparison, &[], kind, false).0)
-        };
-        FaultChoice::offered(&fault_free, kind).into_iter().map(title).collect::<Vec<_>>()
-    };
-    let (protocols, networks) = (titles(Kind::Protocols), titles(Kind::Networks));
-    assert_eq!(protocols[0], "crash: Still stalled at the end: Lamport’s total order.");
-    let unaffected: Vec<_> = protocols.iter().filter(|title| title.contains("without stalling")).collect();
-    assert!(matches!(unaffected[..], [title] if title.starts_with("none: All ")), "{unaffected:?}");
-    assert!(protocols.iter().any(|title| title.starts_with("liar: The logs diverge")), "{protocols:?}");
-    assert!(
-        networks[0].starts_with("none: Raft ") && networks[0].contains("the partially synchronous"),
-        "{networks:?}"
-    );
-    assert!(networks.iter().all(|title| title.contains(": Raft ")), "{networks:?}");
 }
 
 #[test]

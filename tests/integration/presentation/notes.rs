@@ -4,7 +4,10 @@
 use consensus_engine::evaluation::holds;
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Request};
-use consensus_presentation::player::{Caption, Player, changes, figure_headline, link_before_first_fault, outcome};
+use consensus_presentation::lanes::Comparison;
+use consensus_presentation::player::{
+    Caption, Player, changes, figure_headline, lanes, link_before_first_fault, outcome,
+};
 use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocols::registry;
@@ -72,13 +75,6 @@ fn claims() -> Vec<(&'static str, &'static str, Value, Value)> {
             json!([{"commands_delivered": 0}, {"node": 0, "is": "crashed"}, {"not": {"possible": "blue"}}]),
             json!([{"epoch": 2}, {"node": "every", "decided": "red"}]),
         ),
-        ("multi-paxos", "n0 wins, and gets blue", n0_lacks_blue(), json!([{"leader": 0}, blue_everywhere])),
-        (
-            "gst",
-            "the terms rise and nothing commits",
-            json!([{"epoch": 1}, {"node": "leader", "logged": "blue"}]),
-            json!([{"finally": {"all": [{"epoch": {"at_least": 3}}, {"commands_delivered": 1}]}, "to_ms": 3199}, blue_everywhere, no_faults]),
-        ),
         (
             "silent",
             "n2 begins ballot 2 for blue",
@@ -98,8 +94,8 @@ fn claims() -> Vec<(&'static str, &'static str, Value, Value)> {
 #[test]
 fn each_figure_does_what_the_text_says() {
     let names =
-        CHAPTER.split("<consensus-playground src=\"figures/").skip(1).map(|rest| rest.split_once('.').unwrap().0);
-    assert!(names.eq(claims().iter().map(|(name, ..)| *name)));
+        CHAPTER.split("<consensus-playground src=\"figures/").skip(1).map(|rest| rest.split_once('"').unwrap().0);
+    assert!(names.filter_map(|name| name.strip_suffix(".json")).eq(claims().iter().map(|(name, ..)| *name)));
     for (name, phrase, at_opening, at_end) in claims() {
         assert!(CHAPTER.replace('\n', " ").contains(phrase), "{phrase}");
         let mut player = figure(name);
@@ -122,7 +118,7 @@ fn each_figure_does_what_the_text_says() {
 
 /// Returns the captions of a figure, as its element in the chapter has them.
 fn captions(name: &str) -> Vec<Caption> {
-    let (_, rest) = CHAPTER.split_once(&format!("figures/{name}.json")).unwrap();
+    let (_, rest) = CHAPTER.split_once(&format!("src=\"figures/{name}.")).unwrap();
     let (element, _) = rest.split_once("</consensus-playground>").unwrap();
     let caption = |line: &str| {
         let (ms, text) = line.strip_prefix("<p data-at=\"")?.strip_suffix("</p>")?.split_once("\">")?;
@@ -212,6 +208,29 @@ fn each_still_of_the_chapter_is_up_to_date() {
         assert!(CHAPTER.contains(&format!("<img src=\"figures/{name}.svg\"")), "{name}");
         compare_or_update(format!("examples/mdbook/src/figures/{name}.svg"), &still);
     }
+}
+
+#[test]
+fn the_lanes_of_the_chapter_are_up_to_date_and_show_what_their_captions_say() {
+    let counts_at_captions = |comparison: Comparison| {
+        let name = comparison.id();
+        let recording = comparison.example(setup::opening().protocol);
+        let path = format!("examples/mdbook/src/figures/{name}");
+        compare_or_update(format!("{path}.link"), &format!("{}\n", link::try_encode(&recording).unwrap()));
+        let mut player = crate::lanes::lanes_of(recording);
+        player.set_captions(captions(name));
+        let counts = Vec::from_iter(captions(name).into_iter().map(|caption| {
+            assert!(play_until_stop(&mut player) < 20, "{name}: {caption:?} comes late");
+            assert_eq!((player.shown(), player.caption()), (caption.at_us, Some(&caption)));
+            Vec::from_iter(player.view().lanes.iter().map(|lane| lane.view.story.count))
+        }));
+        compare_or_update(format!("{path}.svg"), &lanes::figure(&player, "").unwrap());
+        counts
+    };
+    assert_eq!(counts_at_captions(Comparison::Logs), [[2; 4], [2; 4], [3; 4]]);
+    let [before, at_gst, after] = &counts_at_captions(Comparison::Networks)[..] else { panic!("three captions") };
+    let has_grown = |from: &[u64], to: &[u64]| Vec::from_iter(from.iter().zip(to).map(|(from, to)| to > from));
+    assert_eq!([has_grown(before, at_gst), has_grown(at_gst, after)], [[true, false, false], [true, true, false]]);
 }
 
 #[test]

@@ -1,16 +1,16 @@
-//! Tests that the dials, a stall's repairs, another protocol and Compare all repeat the faults of a run, or list them.
+//! Tests that the dials, a stall's repairs and another protocol all repeat the faults of a run, or list them.
 
 use crate::controls::{choose_protocol, controls, perform, random_fault};
 use crate::dials::{crash_leader, drag, hash, play};
 use crate::dials::{open_stall_replay, stall_replays};
 use consensus_narration::headline::Try;
-use consensus_presentation::compare::{self, Comparing, FaultChoice, Kind};
 use consensus_presentation::controls::{repairs, timing_faults};
+use consensus_presentation::network_panel::Turn;
 use consensus_presentation::network_panel::chart::TimingChart;
-use consensus_presentation::network_panel::{Turn, set_growth};
 use consensus_presentation::player::{Player, begin_turn, changes, dials};
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::scenario::{Action, Links, Model, Recording, Scenario, Verb, library};
+use consensus_protocols::protocols::registry;
+use consensus_simulation::scenario::{Action, Links, Model, Scenario, Verb, library, link};
 use consensus_simulation::simulation::{EventKind, Random};
 use consensus_views::setup;
 use serde_json::json;
@@ -329,33 +329,6 @@ fn the_chart_shows_the_adversarys_delays_climb_with_the_timeout() {
 }
 
 #[test]
-fn compare_shows_one_adversary_in_all_three_models() {
-    for (id, grows) in LOGS.into_iter().flat_map(|id| [(id, false), (id, true)]).chain([("ben-or-log", false)]) {
-        let mut player = opening();
-        choose_protocol(&mut player, id);
-        let mut recording: Recording = FaultChoice::Adversary.applied_to(player.session().recording()).unwrap();
-        set_growth(&mut recording.scenario, grows);
-        let mut comparing = Comparing::new(recording, Kind::Networks).unwrap();
-        while comparing.comparison.bars[2].still.is_empty() && comparing.advance(10_000) {}
-        let (title, _) = compare::headline(&comparing, Kind::Networks);
-        let expected = match id {
-            "ben-or-log" => "runs without stalling in all three networks.",
-            _ => {
-                "stalls for a while in the partially synchronous network, and stays stalled in the asynchronous network."
-            }
-        };
-        assert_eq!(
-            title,
-            format!("{} {expected}", player.session().scenario().protocol.title),
-            "{:?}",
-            Vec::from_iter(comparing.comparison.bars.iter().map(|bar| &bar.gaps))
-        );
-        assert_eq!(compare::conditions(&comparing, 0).contains("growing"), grows);
-        assert!(compare::conditions(&comparing, 1).contains("The network stabilises at "));
-    }
-}
-
-#[test]
 fn the_cloudflare_outage_offers_a_replay_in_which_pre_vote_keeps_the_leader() {
     let mut player = player_of(&library::find("outages/cloudflare-2020").unwrap().try_scenario().unwrap());
     player.run_to(2_500_000);
@@ -365,4 +338,41 @@ fn the_cloudflare_outage_offers_a_replay_in_which_pre_vote_keeps_the_leader() {
     changes::restart_with(&mut player, setting).unwrap();
     assert!(play(&mut player, 3) > 0);
     assert_eq!(player.session().world().leaderships().len(), 1);
+}
+
+fn replay_in(player: &mut Player, change: impl FnOnce(&Scenario) -> Scenario) {
+    changes::start_changed(player, change).unwrap();
+    changes::replay_faults(player).unwrap();
+    wait(player, 3000);
+}
+
+#[test]
+fn a_fault_that_one_replay_leaves_out_returns_in_the_next_and_a_link_lists_it() {
+    let with_protocol = |id| move |scenario: &Scenario| setup::chosen_run(scenario, registry::find(id).unwrap());
+    let mut player = opening();
+    let timer = player.session().scenario().protocol.timers().iter().position(|name| *name == "Election").unwrap();
+    let timeout = Verb::Fire { node: NodeId(0), timer: timer as u8 };
+    perform(&mut player, [timeout, Verb::Crash { node: NodeId(1) }]);
+    for id in ["multi-paxos", "zab"] {
+        replay_in(&mut player, with_protocol(id));
+        let listed = changes::unrepeated_faults(&player).expect(id);
+        let mut shared = opening();
+        shared.open(link::decode(&player.link().unwrap()).unwrap().0).unwrap();
+        assert_eq!(changes::unrepeated_faults(&shared), Some(listed));
+    }
+    replay_in(&mut player, with_protocol("raft"));
+    assert!(player.session().scenario().script.iter().any(|step| matches!(step.verb, Verb::Fire { .. })));
+    assert_eq!(changes::unrepeated_faults(&player), None);
+}
+
+#[test]
+fn a_partition_survives_a_replay_in_a_cluster_that_is_too_small_for_it() {
+    let mut player = opening();
+    let partition = Verb::Partition { groups: vec![[3, 4].into_iter().map(NodeId).collect()] };
+    perform(&mut player, [Verb::Crash { node: NodeId(0) }, partition]);
+    let faults = fault_events(&player);
+    replay_in(&mut player, |scenario| setup::resized(scenario, 3));
+    assert_ne!(fault_events(&player), faults);
+    replay_in(&mut player, |scenario| setup::resized(scenario, 5));
+    assert_eq!(fault_events(&player), faults);
 }

@@ -1,14 +1,15 @@
-//! Tests that replays and comparisons give each fault to nodes with the same roles, and each repair to the same nodes.
+//! Tests that replays and lanes give each fault to nodes with the same roles, and each repair to the same nodes.
 
 use crate::controls::{choose_protocol, perform};
+use crate::lanes::{lanes_of, marks, players};
 use consensus_engine::session::Session;
-use consensus_presentation::compare::{self, Comparing, FaultChoice, Kind, Reason, SEEDS, words};
+use consensus_presentation::lanes::{Comparison, FaultChoice, MarkKind, open_old_link};
 use consensus_presentation::player::{Player, changes};
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::replay::FaultSchedule;
 use consensus_simulation::scenario::condition::NodeState;
-use consensus_simulation::scenario::{Action, LEADER, Lateness, Model, Recording, Scenario, Verb};
+use consensus_simulation::scenario::{Action, LEADER, Model, Recording, Scenario, Verb};
 use consensus_simulation::simulation::{EventKind, Random, World};
 use consensus_views::english::short_seconds;
 use consensus_views::setup;
@@ -170,26 +171,23 @@ fn in_a_replay_each_fault_hits_nodes_with_the_same_roles_or_is_listed() {
     assert!(leader_faults > 30, "{leader_faults}");
 }
 
-/// Computes the drawn run of each protocol.
-fn compare(recording: Recording) -> Comparing {
-    let mut comparing = Comparing::new(recording, Kind::Protocols).unwrap();
-    while comparing.comparison.bars.iter().any(|bar| bar.still.is_empty()) && comparing.advance(10_000) {}
-    comparing
+/// Returns the lanes of `&compare=protocols`, at the time `until_us`.
+fn compare(recording: Recording, fault: FaultChoice, until_us: u64) -> Player {
+    let mut player = lanes_of(open_old_link(recording, Comparison::Logs, Some(fault)).unwrap().0);
+    player.seek_time(until_us);
+    player
 }
 
 #[test]
-fn compare_cuts_off_each_protocols_own_leader_and_says_so() {
+fn each_lane_has_its_own_leader_cut_off() {
     let mut player = opening();
-    let own_fault = FaultChoice::Partition.applied_to(player.session().recording()).unwrap();
     perform(&mut player, [Verb::Partition { groups: vec![[2, 3].into_iter().map(NodeId).collect()] }]);
-    wait(&mut player, 2600);
-    perform(&mut player, [Verb::Heal]);
-    for recording in [player.session().recording(), own_fault] {
-        let comparison = compare(recording).comparison;
-        assert!(words::faults_described(&comparison).ends_with(": the leader and one follower are cut off."));
-        for bar in comparison.bars.iter().filter(|bar| LOGS.contains(&bar.scenario.protocol.id)) {
-            let (hits, _) = hits(Recording::new(Scenario::clone(&bar.scenario)), 3_000_000);
-            assert!(hits[0].is_leader[0] && !bar.gaps.is_empty(), "{}", bar.scenario.protocol.id);
+    for fault in [FaultChoice::Own, FaultChoice::Partition] {
+        let lanes = compare(player.session().recording(), fault, 3_000_000);
+        assert_eq!(players(&lanes).len(), 4);
+        for lane in players(&lanes) {
+            let (hits, _) = hits(lane.session().recording(), 3_000_000);
+            assert!(hits[0].is_leader[0], "{}", lane.session().scenario().protocol.id);
         }
     }
 }
@@ -225,34 +223,6 @@ fn what_follows_taking_over_is_listed() {
             .unwrap()
             .starts_with("Not repeated here: every step since you first took over")
     );
-}
-
-#[test]
-fn compare_repeats_loss_and_a_late_change_of_the_delays() {
-    let text = r#"{"version": 1, "protocol": "raft", "nodes": 5, "network": {"model": "asynchronous", "loss": 0.3},
-                   "clients": {"count": 3, "operations": 100}, "stop": {"at_ms": 60000}}"#;
-    let mut player = player_of(&Scenario::try_from_json(text).unwrap());
-    assert_eq!(FaultChoice::offered(&player.session().recording(), Kind::Protocols)[0], FaultChoice::Own);
-
-    let mut scenario = player.session().scenario().clone();
-    let late = Lateness { share_ppm: 1_000_000, min_us: 50_000, max_us: 150_000 };
-    setup::insert_step(&mut scenario, 16_000_000, Verb::Destabilize(late));
-    player.start(&scenario).unwrap();
-    let comparing = Comparing::new(player.session().recording(), Kind::Protocols).unwrap();
-    assert_eq!(comparing.comparison.span, 19_000_000);
-    assert!(compare::conditions(&comparing, 0).contains("Messages lost: 30 %. Delays of 50 to 150 ms from 16.0 s on."));
-}
-
-#[test]
-fn compare_does_not_say_that_the_network_stabilises_before_its_adversary_starts() {
-    let text = r#"{"version": 1, "protocol": "raft", "nodes": 5, "network": {"model": "partially-synchronous"},
-                   "clients": {"count": 3, "operations": 100}, "stop": {"at_ms": 60000},
-                   "script": [{"at_ms": 1000, "do": "destabilize", "min_ms": 1000, "max_ms": 1600},
-                              {"at_ms": 2000, "do": "stabilize"}, {"at_ms": 5000, "do": "start-adversary"},
-                              {"at_ms": 8000, "do": "stop-adversary"}]}"#;
-    let comparing = Comparing::new(Recording::new(Scenario::try_from_json(text).unwrap()), Kind::Protocols).unwrap();
-    let conditions = compare::conditions(&comparing, 0);
-    assert!(conditions.contains("Timeout") && !conditions.contains("stabilises"), "{conditions}");
 }
 
 #[test]
@@ -315,31 +285,29 @@ fn a_replay_names_a_timeout_that_is_not_the_protocols_own() {
 }
 
 #[test]
-fn compare_does_not_claim_the_same_faults_if_a_run_lacks_one() {
+fn a_lane_without_a_leader_marks_the_crash_that_it_has_missed() {
     let text = r#"{"version": 1, "protocol": "vr", "nodes": 5, "network": {"model": "partially-synchronous"},
                    "clients": {"count": 3, "operations": 100}, "stop": {"at_ms": 60000},
                    "script": [{"at_ms": 20, "do": "crash", "node": "leader"}]}"#;
-    let comparing = compare(player_of(&Scenario::try_from_json(text).unwrap()).session().recording());
-    // Raft has not elected a leader by then.
-    assert!(compare::headline(&comparing, Kind::Protocols).1.starts_with("Not every protocol gets the same faults."));
+    let mut lanes = compare(Recording::new(Scenario::try_from_json(text).unwrap()), FaultChoice::Own, 100_000);
+    let [vr, raft, ..] = &lanes.view().lanes[..] else { panic!("too few lanes") };
+    assert_eq!((vr.marks[0].kind, raft.marks[0].kind), (MarkKind::Fault, MarkKind::Missed));
+    assert!(raft.marks[0].text.ends_with("No node led."), "{:?}", raft.marks);
 }
 
 #[test]
-fn compare_crashes_a_node_of_the_larger_side_even_before_that_has_a_leader() {
+fn a_lane_loses_a_node_of_the_larger_side_even_before_that_has_a_leader() {
     // Raft's n2 leads until the partition, and n1 from 2192 ms on.
     let text = r#"{"version": 1, "protocol": "raft", "nodes": 5, "seed": 113,
         "settings": {"pre_vote": false, "check_quorum": false}, "stop": {"at_ms": 60000},
         "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
         "clients": {"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
         "script": [{"at_ms": 2000, "do": "partition", "groups": [[2, 3]]}, {"at_ms": 2250, "do": "crash", "node": 1}]}"#;
-    let comparing = compare(Recording::new(Scenario::try_from_json(text).unwrap()));
-    let mut remarks = Vec::new();
-    for (index, bar) in comparing.comparison.bars.iter().enumerate() {
-        if LOGS.contains(&bar.scenario.protocol.id) {
-            assert!(comparing.stalls(index).last().unwrap().is_lasting, "{}", bar.scenario.protocol.id);
-            remarks.extend(compare::omitted_faults(&comparing, index));
-        }
+    let mut lanes = compare(Recording::new(Scenario::try_from_json(text).unwrap()), FaultChoice::Own, 6_000_000);
+    for lane in lanes.view().lanes {
+        assert!(lane.outages[0].from < 2_500_000 && lane.outages[0].to == 6_000_000, "{}", lane.name);
     }
+    let remarks = marks(&mut lanes, MarkKind::Missed).concat();
     assert_eq!(remarks[0], "Different here: the fault at 2.25 s hits a follower instead of the leader.");
 }
 
@@ -355,38 +323,19 @@ fn with_byzantine_node(protocol: &str, byzantine_node: u8, script: &str) -> Scen
 }
 
 #[test]
-fn compare_slows_down_a_byzantine_node_only_if_your_run_did() {
+fn a_lane_slows_down_a_byzantine_node_only_if_your_run_did() {
     for node in 0..4 {
         let script = format!(r#"{{"at_ms": 5000, "do": "slow", "node": {node}, "by_ms": 200}}"#);
-        let comparing = compare(Recording::new(with_byzantine_node("pbft", 0, &script)));
-        for bar in &comparing.comparison.bars {
-            let (_, world) = hits(Recording::new(Scenario::clone(&bar.scenario)), 5_100_000);
+        let lanes = compare(Recording::new(with_byzantine_node("pbft", 0, &script)), FaultChoice::Own, 5_100_000);
+        for lane in players(&lanes) {
+            let world = lane.session().world();
             let is_slow = world
                 .byzantine_nodes()
                 .iter()
                 .any(|byzantine_node| world.network().slowness(byzantine_node, byzantine_node) > 0);
-            assert_eq!(is_slow, node == 0, "n{node}, {}", bar.scenario.protocol.id);
+            assert_eq!(is_slow, node == 0, "n{node}, {}", world.scenario().protocol.id);
         }
     }
-}
-
-#[test]
-fn compare_counts_the_second_twin_as_a_leader() {
-    let script = r#"{"at_ms": 5000, "do": "slow", "node": 3, "by_ms": 200}"#;
-    let comparing = compare(Recording::new(with_byzantine_node("pbft", 0, script)));
-    let mut spells_led_by_second_twin = 0;
-    for (index, bar) in comparing.comparison.bars.iter().enumerate() {
-        let mut world = Session::initial_world(Recording::new(Scenario::clone(&bar.scenario))).unwrap();
-        for spell in comparing.stalls(index).iter().flat_map(|stall| &stall.spells) {
-            while world.events() < spell.event && world.step() {}
-            let mut twins = world.byzantine_nodes().iter().filter_map(|node| world.cluster().second_summary(node));
-            if leader(&world).is_none() && twins.any(|(twin, _)| twin.leads) {
-                assert_ne!(spell.reason, Reason::NoLeader, "{}", bar.scenario.protocol.id);
-                spells_led_by_second_twin += 1;
-            }
-        }
-    }
-    assert!(spells_led_by_second_twin > 0);
 }
 
 #[test]
@@ -408,123 +357,19 @@ fn a_replay_says_so_if_its_byzantine_node_has_another_role() {
 }
 
 #[test]
-fn compare_crashes_a_node_that_hears_the_same_twin_or_says_so() {
+fn a_lane_loses_a_node_that_hears_the_same_twin_or_says_so() {
     // The crash is before or after n0 turns Byzantine. n2 and n3 hear its second twin.
     for (at_ms, node) in [1000, 3000].into_iter().flat_map(|at_ms| (1..4).map(move |node| (at_ms, node))) {
         let script = format!(r#"{{"at_ms": {at_ms}, "do": "crash", "node": {node}}}"#);
-        let comparing = compare(Recording::new(with_byzantine_node("pbft", 0, &script)));
-        for (index, bar) in comparing.comparison.bars.iter().enumerate() {
-            let (_, world) = hits(Recording::new(Scenario::clone(&bar.scenario)), 3_100_000);
+        let mut lanes = compare(Recording::new(with_byzantine_node("pbft", 0, &script)), FaultChoice::Own, 3_100_000);
+        let remarks = marks(&mut lanes, MarkKind::Missed);
+        for (lane, remarks) in players(&lanes).into_iter().zip(remarks) {
+            let world = lane.session().world();
             let hears_second_twin = !world.byzantine_config().audiences[1].difference(world.up()).is_empty();
-            let remark = compare::omitted_faults(&comparing, index);
-            let context = format!("n{node} at {at_ms} ms, {}: {remark:?}", bar.scenario.protocol.id);
+            let remark = remarks.first();
+            let context = format!("n{node} at {at_ms} ms, {}: {remark:?}", world.scenario().protocol.id);
             assert_eq!(hears_second_twin == (node > 1), remark.is_none(), "{context}");
             assert!(at_ms == 1000 || remark.is_none(), "{context}");
         }
     }
-}
-
-/// Returns a run of Raft against an adversary that starts at 2 s. `script` has its further steps.
-fn against_adversary(model: &str, script: &str) -> Recording {
-    let text = format!(
-        r#"{{"version": 1, "protocol": "raft", "nodes": 3, "network": {{"model": "{model}"}}, "stop": {{"at_ms": 60000}},
-        "clients": {{"count": 3, "operations": 100}}, "script": [{{"at_ms": 2000, "do": "start-adversary"}}, {script}]}}"#
-    );
-    Recording::new(Scenario::try_from_json(&text).unwrap())
-}
-
-#[test]
-fn compare_states_long_pauses_in_a_solid_bar_and_does_not_hide_a_lost_quorum() {
-    let script = r#"{"at_ms": 6000, "do": "partition", "groups": [[0], [1], [2]]}, {"at_ms": 9000, "do": "heal"}"#;
-    let comparing = compare(against_adversary("asynchronous", script));
-    let mut remarks = 0;
-    for (index, bar) in comparing.comparison.bars.iter().enumerate() {
-        let id = bar.scenario.protocol.id;
-        let mut world = Session::initial_world(Recording::new(Scenario::clone(&bar.scenario))).unwrap();
-        let mut commits = Vec::new();
-        let mut committed = 0;
-        while world.step() && world.now() < comparing.comparison.span {
-            if world.max_delivered_index() > committed {
-                committed = world.max_delivered_index();
-                commits.push(world.now());
-            }
-        }
-        commits.push(comparing.comparison.span);
-        let solid = commits.windows(2).filter(|pause| !bar.gaps.contains(&(pause[0], pause[1])));
-        let longest_us = solid.map(|pause| pause[1] - pause[0]).max().unwrap_or(0);
-        let conditions = compare::conditions(&comparing, index);
-        let is_stated = conditions.contains(&format!("pauses of up to {}", short_seconds(longest_us)));
-        assert_eq!(is_stated, longest_us > 200_000, "{id}: {longest_us} µs: {conditions}");
-        remarks += usize::from(is_stated);
-        assert!(bar.gaps.iter().any(|(from, to)| (*from..*to).contains(&8_000_000)), "{id}: {:?}", bar.gaps);
-    }
-    assert!(remarks > 0);
-}
-
-#[test]
-fn compare_names_a_stabilisation_only_if_it_binds_the_adversary() {
-    for (stop_ms, is_named) in [(4000, false), (6000, true)] {
-        let recording =
-            against_adversary("asynchronous", &format!(r#"{{"at_ms": {stop_ms}, "do": "stop-adversary"}}"#));
-        let conditions = compare::conditions(&Comparing::new(recording, Kind::Networks).unwrap(), 1);
-        assert_eq!(conditions.contains("stabilises at 5.0 s"), is_named, "{conditions}");
-    }
-}
-
-#[test]
-fn compare_counts_the_dots_whose_runs_skip_a_fault() {
-    let text = r#"{"version": 1, "protocol": "raft", "nodes": 3, "seed": 1, "network": {"model": "synchronous"},
-                   "clients": {"count": 1, "operations": 100}, "stop": {"at_ms": 60000},
-                   "script": [{"at_ms": 220, "do": "crash", "node": "leader", "optional": true}]}"#;
-    let scenario = Scenario::try_from_json(text).unwrap();
-    let mut comparing = Comparing::new(Recording::new(scenario.clone()), Kind::Networks).unwrap();
-    while comparing.advance(10_000) {}
-    let mut source = scenario;
-    source.clients = comparing.comparison.bars[0].scenario.clients;
-    let skips = |seed: &u64| hits(Recording::new(Scenario { seed: *seed, ..source.clone() }), 300_000).0.is_empty();
-    let skipping = (2..=SEEDS).filter(skips).count();
-    let conditions = compare::conditions(&comparing, 0);
-    assert!(
-        skipping > 0 && conditions.contains(&format!("in {skipping} of the other runs")),
-        "{skipping}: {conditions}"
-    );
-}
-
-#[test]
-fn compare_counts_the_commits_on_the_shorter_branch_of_a_fork() {
-    let text = r#"{"version": 1, "protocol": "pbft", "nodes": 7, "seed": 113, "stop": {"at_ms": 60000},
-        "settings": {"liars": 1, "first_liar": 0, "lie_from_ms": 1252},
-        "network": {"model": "partially-synchronous", "min_ms": 12, "delta_ms": 36, "drift_ppm": 200, "links": "in-order"},
-        "clients": {"count": 3, "operations": 1000000, "think_ms": 500, "timeout_ms": 300, "asks_all": true},
-        "script": [{"at_ms": 2916, "do": "crash", "node": 2}, {"at_ms": 4211, "do": "slow", "node": 3, "by_ms": 200}]}"#;
-    let mut forked_commits = 0;
-    for bar in compare(Recording::new(Scenario::try_from_json(text).unwrap())).comparison.bars {
-        let mut session = Session::try_new(Scenario::clone(&bar.scenario)).unwrap();
-        session.run();
-        let world = session.world();
-        let honest = NodeId::all(7).filter(|node| !world.byzantine_nodes().contains(*node));
-        let mut deliveries = Vec::from_iter(honest.flat_map(|node| world.application(node).delivered.iter()));
-        deliveries.sort_by_key(|delivery| delivery.event);
-        let mut entries = BTreeSet::new();
-        let mut frontier = 0;
-        for delivery in deliveries.into_iter().filter(|delivery| entries.insert((delivery.position, delivery.command)))
-        {
-            let at_us = world.trace().events[delivery.event as usize].at;
-            let is_in_gap = bar.gaps.iter().any(|(from, to)| *from < at_us && at_us < *to);
-            assert!(!is_in_gap, "{}: {delivery:?} at {at_us} µs", bar.scenario.protocol.id);
-            forked_commits += usize::from(delivery.position <= frontier);
-            frontier = frontier.max(delivery.position);
-        }
-    }
-    assert!(forked_commits > 0);
-}
-
-#[test]
-fn compare_names_every_row_that_is_stalled_at_the_end() {
-    let mut comparison = compare(Recording::new(setup::opening())).comparison;
-    let span = comparison.span;
-    comparison.bars[1].gaps = vec![(span - 400_000, span)];
-    assert_eq!(words::headline(&comparison, &[], Kind::Protocols, false).0, "One of six stalls for a while.");
-    comparison.bars[2].gaps = vec![(span - 2_000_000, span)];
-    assert_eq!(words::headline(&comparison, &[], Kind::Protocols, false).0, "Still stalled at the end: Raft and Zab.");
 }

@@ -8,7 +8,9 @@ use consensus_engine::learning::Slide;
 use consensus_engine::learning::deck::Run;
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Moment, Request};
-use consensus_simulation::scenario::link;
+use consensus_presentation::player::{Player, lanes};
+use consensus_presentation::view::ViewOptions;
+use consensus_simulation::scenario::{Recording, link};
 
 /// The printable content of a slide.
 #[derive(Default)]
@@ -45,7 +47,7 @@ impl PrintedSlide {
             }
         }
         let request = Request { to: last_printed_stop, title: Some(String::new()), ..view };
-        let figure = render_svg(&slide.run, request).unwrap_or_default();
+        let figure = render_svg(&slide.run, request, has_question).unwrap_or_default();
         PrintedSlide { caption, text, figure, answer: has_question.then_some(answer) }
     }
 }
@@ -64,7 +66,7 @@ fn append_with_space(text: &mut String, more: &str) {
 
 /// Draws the run up to `request.to`, or by default up to the point at which the slide opens. Returns `None`
 /// if the run cannot be opened or drawn.
-fn render_svg(run: &Run, request: Request) -> Option<String> {
+fn render_svg(run: &Run, request: Request, has_question: bool) -> Option<String> {
     let (session, beginning) = match run {
         Run::Scenario(scenario) => {
             let checked = scenario.checked().ok()?;
@@ -73,6 +75,9 @@ fn render_svg(run: &Run, request: Request) -> Option<String> {
         }
         Run::Link(text) => {
             let (recording, _) = link::decode(text).ok()?;
+            if recording.side_by_side.is_some() {
+                return render_lanes(recording, has_question);
+            }
             let session = Session::open(recording).ok()?;
             let events = session.world().events();
             (session, Moment::Event(events))
@@ -82,4 +87,15 @@ fn render_svg(run: &Run, request: Request) -> Option<String> {
     // Do not name the rule that a broken protocol variant skips: it is often the answer to the slide's question.
     figure.names_rule = false;
     Some(figure.svg())
+}
+
+/// Draws lanes at their outcome, unless that is the answer to a question.
+fn render_lanes(recording: Recording, has_question: bool) -> Option<String> {
+    let options = ViewOptions { columns: 0, details: None, top: 0, perspective: None };
+    let mut player = Player::new(Session::try_new(recording.scenario.clone()).ok()?, options, || 0.0);
+    player.open(recording).ok()?;
+    if !has_question {
+        player.last_stop();
+    }
+    lanes::figure(&player, "").ok()
 }

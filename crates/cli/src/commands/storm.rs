@@ -8,7 +8,7 @@ use crate::output::{notice, print};
 use anyhow::{Context, Result, bail};
 use consensus_engine::comparison::{self, ProtocolResult};
 use consensus_engine::session::Session;
-use consensus_presentation::compare::with_same_faults;
+use consensus_presentation::lanes::with_same_faults;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::Problem;
 use consensus_protocols::protocols::registry;

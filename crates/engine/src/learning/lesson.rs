@@ -11,6 +11,7 @@ use super::help::Help;
 use crate::evaluation;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::json::Path;
+use consensus_simulation::scenario::side_by_side::SideBySide;
 use consensus_simulation::scenario::{Condition, Scenario, Step, condition};
 use consensus_simulation::simulation::{Event, EventKind, World};
 use indexmap::IndexSet;
@@ -60,6 +61,8 @@ pub struct LessonStep {
     pub text: String,
     /// The scenario to start, or `None` to continue the previous step's run.
     pub scenario: Option<Scenario>,
+    /// The lanes that are shown in place of the run of `scenario`. A question is judged in that run.
+    pub lanes: Option<SideBySide>,
     /// The time at which the run is first shown, in µs. Defaults to the scenario's opening time.
     pub opens_at_us: Option<u64>,
     /// What the learner does.

@@ -7,6 +7,7 @@ use consensus_views::geometry::Point;
 use consensus_views::text::printable;
 
 const FONTS: &str = "Helvetica, Arial, Liberation Sans, DejaVu Sans, sans-serif";
+const STACK_TITLE_HEIGHT: i32 = 32;
 
 /// Returns the SVG document of a figure.
 pub fn write(document: &Document) -> String {
@@ -19,12 +20,39 @@ pub fn write(document: &Document) -> String {
         // A PNG is rendered at three times this size, which gives a projector's 1920 × 1080.
         Size::Slide => r#"width="640" height="360""#.to_owned(),
     };
+    let content = elements(&document.drawing.shapes, Medium::Paper);
+    wrap(&size, [width, height], &document.title, &document.description, &content)
+}
+
+/// Returns one SVG document with `title`, and the figures below each other at one scale.
+pub fn write_stacked(title: &str, documents: &[&Document]) -> String {
+    let width = documents.iter().map(|document| document.width).max().unwrap_or(0);
+    let mut height = 0;
+    let mut groups = String::new();
+    if !title.is_empty() {
+        let fill = palette::colour(Ink::Text);
+        groups += &format!(
+            "<text y=\"18\" font-size=\"18\" font-weight=\"bold\" fill=\"{fill}\">{}</text>\n",
+            escaped(title)
+        );
+        height += STACK_TITLE_HEIGHT;
+    }
+    for document in documents {
+        let shapes = elements(&document.drawing.shapes, Medium::Paper);
+        groups += &format!("<g transform=\"translate(0 {height})\">\n{shapes}</g>\n");
+        height += document.height;
+    }
+    let descriptions = documents.iter().map(|document| format!("{} {}", document.title, document.description));
+    let description = Vec::from_iter(descriptions).join(" ");
+    wrap(&format!(r#"width="{width}" height="{height}""#), [width, height], title, &description, &groups)
+}
+
+fn wrap(size: &str, [width, height]: [i32; 2], title: &str, description: &str, content: &str) -> String {
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" {size} viewBox=\"0 0 {width} {height}\" role=\"img\" \
-         font-family=\"{FONTS}\">\n<title>{}</title>\n<desc>{}</desc>\n{}</svg>\n",
-        escaped(&document.title),
-        escaped(&document.description),
-        elements(&document.drawing.shapes, Medium::Paper)
+         font-family=\"{FONTS}\">\n<title>{}</title>\n<desc>{}</desc>\n{content}</svg>\n",
+        escaped(title),
+        escaped(description),
     )
 }
 

@@ -16,7 +16,9 @@ pub(crate) fn describe(scenario: &Scenario, omissions: impl IntoIterator<Item = 
             continue;
         }
         let times = times_by_name.entry(name(scenario, &omission)).or_default();
-        if let Omission::Action { at_us, .. } | Omission::AfterTakeOver { at_us } = omission {
+        if let Omission::Action { at_us, .. } | Omission::AfterTakeOver { at_us } = omission
+            && !times.contains(&at_us)
+        {
             times.push(at_us);
         }
     }

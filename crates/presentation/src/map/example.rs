@@ -70,6 +70,8 @@ impl Trial {
             setup::opens_at(&scenario)
         } else if self.byzantine {
             Some(super::byzantine_from(&scenario) - BYZANTINE_LEAD_IN_US)
+        } else if self.point() == Point::Disagreement {
+            setup::opens_at(&scenario)
         } else {
             Some(setup::OPENING_US)
         };

@@ -65,6 +65,9 @@ impl Player {
 
     /// Plays for `elapsed_ms` of real time, but not beyond the simulated time `limit`, µs.
     fn advance_clock(&mut self, elapsed_ms: f64, limit: f64) {
+        if self.lanes.is_some() {
+            return self.advance_lanes(elapsed_ms, limit);
+        }
         if self.session.world().network().adversarial() {
             return self.advance_deliveries(elapsed_ms);
         }

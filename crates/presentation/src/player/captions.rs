@@ -26,7 +26,7 @@ impl Player {
     /// Gives the current run these captions. They also apply when that run is opened again.
     pub fn set_captions(&mut self, mut list: Vec<Caption>) {
         list.compact_sort_by_key(|caption| caption.at_us);
-        self.captions = Some(Rc::new(Captions { recording: self.session.recording(), list }));
+        self.captions = Some(Rc::new(Captions { recording: self.recording(), list }));
     }
 
     /// Returns the author's captions. There are none if the run has been changed, or while one node's knowledge is shown.
@@ -37,6 +37,11 @@ impl Player {
             }
             _ => &[],
         }
+    }
+
+    /// Returns the latest caption whose time has come.
+    pub fn caption(&self) -> Option<&Caption> {
+        self.captions()[..self.reached_captions()].last()
     }
 
     /// Returns the number of captions whose time has come.
@@ -51,7 +56,7 @@ impl Player {
 
     /// Stops playback if it has reached the caption at `at_us`, or if the run has ended before that time.
     pub(super) fn stop_at_caption(&mut self, at_us: u64) {
-        if self.shown() >= at_us || (!self.playing && self.session.next_at().is_none()) {
+        if self.shown() >= at_us || (!self.playing && self.lanes.is_none() && self.session.next_at().is_none()) {
             self.playing = false;
             self.heads_for_caption = false;
             // Under a manual scheduler, the last event may have been later than predicted.
@@ -100,7 +105,7 @@ impl Player {
         let captions = self.captions();
         let scenario = self.session.scenario();
         let reached = self.reached_captions();
-        let text = captions[..reached].last().map_or("", |caption| &caption.text);
+        let text = self.caption().map_or("", |caption| &caption.text);
         let number =
             if reached > 0 && captions.len() > 1 { format!("{reached}/{}", captions.len()) } else { String::new() };
         let heading = if scenario.title.is_empty() { scenario.protocol.title } else { &scenario.title };

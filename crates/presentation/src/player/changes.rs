@@ -5,7 +5,7 @@
 pub use super::replay::{begin_stall_replay, continue_replay, is_replaying, restart_with};
 
 use super::replay::PendingReplay;
-use super::{Player, StartError};
+use super::{Player, StartError, lanes};
 use crate::controls::{omissions, words};
 use crate::network_panel::{Baseline, timeout};
 use consensus_engine::session::Session;
@@ -32,6 +32,8 @@ pub(super) struct ChangeLog {
     earlier_faults: Option<Rc<FaultSchedule>>,
     /// The current scenario with those faults, if they are possible in it.
     replay: Option<FaultReplay>,
+    /// The list of the faults that the run lacks, from the link that has opened it.
+    pub linked_omissions: Option<String>,
     /// The replay that will replace the run once it has caught up with it.
     pub pending: Option<Box<PendingReplay>>,
 }
@@ -134,8 +136,19 @@ impl Player {
     pub(super) fn faults(&self) -> Rc<FaultSchedule> {
         match self.changes.revisions.last().and_then(|revision| revision.faults.clone()) {
             Some(faults) if self.session.interventions().is_empty() => faults,
-            _ => Rc::new(FaultSchedule::with_future_roles(self.session.head())),
+            _ => Rc::new(FaultSchedule::with_future_roles(self.session.head()).with_omissions(self.omissions())),
         }
+    }
+
+    /// Returns the faults that the replays of this run have left out.
+    fn omissions(&self) -> impl Iterator<Item = Omission> {
+        self.changes.revisions.iter().flat_map(|revision| revision.omissions.clone())
+    }
+
+    /// Returns whether the run is as the visitor has chosen it, or its replay of earlier faults and nothing more.
+    fn has_only_earlier_faults(&self) -> bool {
+        let is_replay = |revision: &Revision| revision.description == words::REPLAYED_FAULTS;
+        self.session.interventions().is_empty() && self.changes.revisions.iter().all(is_replay)
     }
 
     /// Makes the last intervention a change with this description. During a drag, it joins the previous ones.
@@ -160,6 +173,9 @@ impl Player {
 
     /// Undoes the interventions of the last click, or the last revision if no intervention has followed it.
     pub fn undo(&mut self) {
+        if self.lanes.is_some() {
+            return self.undo_in_lanes();
+        }
         self.finish_replay();
         self.changes.dragged = None;
         match self.last_change() {
@@ -231,6 +247,13 @@ pub enum Outcome {
 
 /// Executes interventions at the cursor as one change, as far as the current challenge allows.
 pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
+    if player.lanes.is_some() {
+        return match lanes::act_together(player, actions) {
+            Ok(true) => Outcome::Changed,
+            Ok(false) => Outcome::NoEffect,
+            Err(error) => Outcome::Forbidden(error.to_string()),
+        };
+    }
     player.finish_replay();
     let before = player.session.world().interventions().len();
     let mut outcome = Outcome::NoEffect;
@@ -340,7 +363,7 @@ fn start_saving_faults(
 ) -> Result<(), StartError> {
     // A visitor can change the protocol and then the network, and still replay the faults from before both.
     let faults = match &player.changes.earlier_faults {
-        Some(earlier) if player.last_change().is_none() => Some(earlier.clone()),
+        Some(earlier) if player.has_only_earlier_faults() => Some(earlier.clone()),
         _ if player.last_change().is_some() || restart::has_own_faults(player.session.scenario()) => {
             Some(player.faults())
         }
@@ -367,15 +390,25 @@ pub fn kept_timeout(player: &Player) -> Option<String> {
 pub fn unrepeated_faults(player: &Player) -> Option<String> {
     let scenario = player.session.scenario();
     let is_linked_replay = !restart::is_authored(scenario) && scenario.script.iter().any(|step| step.optional);
-    if !player.is_revised() && !is_linked_replay {
+    if !player.is_revised() && !is_linked_replay && player.changes.linked_omissions.is_none() {
         return None;
     }
-    let omitted = player.changes.revisions.iter().flat_map(|revision| revision.omissions.clone());
     // A skipped step has no event, so the cursor can still be before one whose time has passed.
     let skipped = replay::skipped(player.session.head())
         .filter(|omission| matches!(omission, Omission::Action { at_us, .. } if *at_us <= player.shown()));
+    describe_omissions(player, skipped)
+}
+
+/// Works like [`unrepeated_faults`], without the faults that the run itself skips. A link stores this list.
+pub(super) fn omitted_faults(player: &Player) -> Option<String> {
+    describe_omissions(player, std::iter::empty())
+}
+
+fn describe_omissions(player: &Player, skipped: impl Iterator<Item = Omission>) -> Option<String> {
     let inexact = player.changes.revisions.last().into_iter().flat_map(|revision| revision.inexact.clone());
-    omissions::describe(scenario, omitted.chain(skipped).chain(inexact))
+    let own = omissions::describe(player.session.scenario(), player.omissions().chain(skipped).chain(inexact));
+    let lists = Vec::from_iter(player.changes.linked_omissions.clone().into_iter().chain(own));
+    (!lists.is_empty()).then(|| lists.join(" "))
 }
 
 /// Goes back to before `event` and takes it out of the run, if it is a crash. Returns false for any other event.

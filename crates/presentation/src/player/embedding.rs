@@ -34,6 +34,9 @@ fn has_steps_left(session: &Session) -> bool {
 
 /// Returns a link to the moment just before the run's first fault, if it has one. The link keeps all faults.
 pub fn link_before_first_fault(player: &Player) -> Option<String> {
+    if let Some(at_us) = player.before_first_fault_in_lanes() {
+        return link::try_encode(&Recording { left_at_us: Some(at_us), ..player.recording() }).ok();
+    }
     let at_us = restart::before_first_fault(player.session.head())?;
     let mut session = Session::open(Recording { cursor: Some(0), ..player.session.recording() }).ok()?;
     session.advance(at_us);

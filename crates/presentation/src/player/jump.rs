@@ -9,7 +9,9 @@ use std::mem::take;
 impl Player {
     /// Returns whether `recording` has the current scenario and interventions, regardless of its playback position.
     pub fn has_run_of(&self, recording: &Recording) -> bool {
-        *self.session.scenario() == recording.scenario && self.session.interventions() == recording.interventions
+        let has_source =
+            *self.session.scenario() == recording.scenario && self.session.interventions() == recording.interventions;
+        has_source && self.side_by_side() == recording.side_by_side.as_ref()
     }
 
     /// Restores a saved state of the current run, including the visitor's interventions. The current lesson or
@@ -41,10 +43,14 @@ impl Player {
     /// Goes to the moment after `event` events, or to the end of the run if that is earlier.
     pub fn jump_to_event(&mut self, event: u32) {
         self.navigate(|session| session.seek(event));
+        self.synchronize_lanes();
     }
 
     /// Goes to the time `at`, µs, or to the end of the run if that is earlier.
     pub fn jump_to_time(&mut self, at: u64) {
+        if self.lanes.is_some() {
+            return self.show_lanes_at(at);
+        }
         let has_next_event = self.navigate(|session| {
             session.seek_time(at);
             session.advance(at);

@@ -15,6 +15,7 @@ mod dials;
 mod embedding;
 mod error;
 mod jump;
+pub mod lanes;
 mod narrator;
 mod navigate;
 pub mod pace;
@@ -39,7 +40,7 @@ pub use narrator::BeatBookmark;
 pub use planning::Planning;
 pub use stall::{continue_examining_stall, is_examining_stall};
 
-use crate::view::{View, ViewCache, ViewOptions};
+use crate::view::{HeadlineKind, View, ViewCache, ViewOptions};
 use ahead::Ahead;
 pub use algorithm::LineFound;
 use changes::ChangeLog;
@@ -55,6 +56,7 @@ use consensus_simulation::simulation::World;
 use consensus_views::protocols::logs::overview::Overview;
 use consensus_views::state::run;
 use goal::{Goal, RunUntil};
+use lanes::Lanes;
 use narrator::Narrator;
 use pace::Pace;
 use status::PlaybackStatus;
@@ -123,6 +125,8 @@ pub struct Player {
     /// The position in the story while the run moves by beats, or `None` in continuous playback.
     narrator: Option<Narrator>,
     changes: ChangeLog,
+    /// The runs that are shown side by side in place of `session`.
+    lanes: Option<Box<Lanes>>,
     /// The real time of the last frame, ms.
     last_frame: Option<f64>,
 }
@@ -187,6 +191,7 @@ impl Player {
             heads_for_caption: false,
             narrator: None,
             changes: ChangeLog::default(),
+            lanes: None,
             last_frame: None,
         }
     }
@@ -206,6 +211,7 @@ impl Player {
             captions: self.captions.clone(),
             narrator: self.narrator.clone(),
             changes: self.changes.clone(),
+            lanes: self.lanes.as_deref().map(Lanes::snapshot),
             ..Player::new(self.session.clone(), self.options, self.clock)
         }
     }
@@ -232,16 +238,8 @@ impl Player {
 
     /// Returns the view of the current moment. It fills caches, and leaves the run as it is.
     pub fn view(&mut self) -> View {
-        self.examine_stall();
-        let Player { playing, speed, run_until, .. } = *self;
-        let quiet = playing && self.narrator.is_none() && (self.pace.quiet() || self.fast_forwards());
-        let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
-        let show_hint = self.narrated_beats().is_empty()
-            && (!self.slide.presented || self.session.world().events() <= self.beginning());
-        let mut view = View::with_hint(&mut self.session, status, self.options, &mut self.cache, show_hint);
-
-        self.show_commands(&mut view);
-        self.outages = outages(self.session.head(), view.story.head).take(MAX_OUTAGES).collect();
+        let mut view = if self.lanes.is_some() { self.view_of_lanes() } else { self.view_of_run() };
+        let playing = self.playing;
         if self.shows_caption() {
             self.show_caption(Rc::make_mut(&mut view.headline));
         }
@@ -256,8 +254,24 @@ impl Player {
                 clock.by_hand = false;
             }
         }
-        self.fit_logs_to_text(&mut view);
+        if self.lanes.is_none() {
+            self.fit_logs_to_text(&mut view);
+        }
         View { held: self.watch.held().to_vec(), held_after: self.session.world().interventions().len(), ..view }
+    }
+
+    fn view_of_run(&mut self) -> View {
+        self.examine_stall();
+        let Player { playing, speed, run_until, .. } = *self;
+        let quiet = playing && self.narrator.is_none() && (self.pace.quiet() || self.fast_forwards());
+        let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
+        let show_hint = self.narrated_beats().is_empty()
+            && (!self.slide.presented || self.session.world().events() <= self.beginning());
+        let headline = if show_hint { HeadlineKind::WithHint } else { HeadlineKind::WithoutHint };
+        let mut view = View::with_headline(&mut self.session, status, self.options, &mut self.cache, headline);
+        self.show_commands(&mut view);
+        self.outages = outages(self.session.head(), view.story.head).take(MAX_OUTAGES).collect();
+        view
     }
 
     /// Changes what the views contain; returns whether anything is different.
@@ -290,12 +304,15 @@ impl Player {
     /// Opens the run of a recording at its cursor, and pauses. On an error, the current run is kept.
     pub fn open(&mut self, recording: Recording) -> Result<(), SettingsError> {
         let left_at = recording.left_at_us;
-        let session = Session::open(recording)?;
-        self.replace(session);
+        let lanes = Lanes::of(&recording, self)?;
+        let unrepeated = recording.unrepeated.clone();
+        self.replace(Session::open(recording)?);
+        self.changes.linked_omissions = unrepeated;
         if let Some(left_at) = left_at {
             self.shown = left_at.max(self.session.world().now()) as f64;
         }
         self.pause();
+        lanes.into_iter().for_each(|lanes| self.install(lanes));
         Ok(())
     }
 
@@ -318,6 +335,7 @@ impl Player {
         let opens_at = session.scenario().opens_at_us.filter(|at| session.next_at().is_none_or(|next| next > *at));
         self.shown = opens_at.unwrap_or(0).max(session.world().now()) as f64;
         self.session = session;
+        self.lanes = None;
         self.narrator = None;
         self.cache = ViewCache::default();
         self.run_until = None;
@@ -397,6 +415,9 @@ impl Player {
 
     /// Returns whether the cursor is at the end of the run, and no manual step is possible either.
     fn ended(&mut self) -> bool {
+        if self.lanes.is_some() {
+            return self.shown() >= self.end_of_lanes();
+        }
         let session = &mut self.session;
         session.at_head() && session.next_at().is_none() && !session.world().network().manual()
     }
@@ -415,12 +436,17 @@ impl Player {
     pub fn pause(&mut self) {
         self.finish_motion();
         self.finish_way_to_caption();
+        self.finish_way_in_lanes();
         self.playing = false;
         self.run_until = None;
     }
 
     /// Plays the run at full speed until it reaches `goal`, ends or is paused.
     pub fn run_until(&mut self, goal: Goal) {
+        // Lanes reach a goal at different times.
+        if self.lanes.is_some() {
+            return;
+        }
         self.end_narration();
         self.play();
         self.goal_start = GoalStart {
@@ -473,14 +499,24 @@ impl Player {
         self.options.perspective
     }
 
-    /// Returns the link to this run at this moment. It can be [too long to share](bounds::LINK_BYTES).
-    pub fn link(&self) -> Result<String, RecordingError> {
+    /// Returns what is needed to open this run, or these lanes, at this moment.
+    pub fn recording(&self) -> Recording {
         let recording = self.session.recording();
         let shown = self.shown();
         // Without a time, a link opens at its last event, or at the scenario's opening time if that is later.
         let latest = shown.max(recording.scenario.opens_at_us.unwrap_or(0));
-        let needs_time = recording.cursor.is_some() && latest > self.session.world().now();
-        link::encode_long(&Recording { left_at_us: needs_time.then_some(shown), ..recording })
+        let needs_time = self.lanes.is_some() || (recording.cursor.is_some() && latest > self.session.world().now());
+        Recording {
+            left_at_us: needs_time.then_some(shown),
+            side_by_side: self.side_by_side().cloned(),
+            unrepeated: changes::omitted_faults(self),
+            ..recording
+        }
+    }
+
+    /// Returns the link to this run at this moment. It can be [too long to share](bounds::LINK_BYTES).
+    pub fn link(&self) -> Result<String, RecordingError> {
+        link::encode_long(&self.recording())
     }
 
     /// Encodes this run at the current event as the starting point for the model checker.

@@ -170,6 +170,9 @@ impl Player {
         if !self.captions().is_empty() {
             return self.play_to_next_caption();
         }
+        if self.lanes.is_some() {
+            return self.next_beat_in_lanes();
+        }
         self.pause();
         let mut narrator = self.take_narrator();
         // Under a manual scheduler, the time between two events means nothing.
@@ -232,6 +235,9 @@ impl Player {
         if !self.captions().is_empty() {
             return self.previous_caption();
         }
+        if self.lanes.is_some() {
+            return self.previous_beat_in_lanes();
+        }
         self.pause();
         let cursor = self.session.world().events();
         let beginning = self.beginning();
@@ -285,6 +291,9 @@ impl Player {
 
     /// Rebuilds the story of a slide up to the first beat that ends at the current event, if there is one.
     pub(super) fn resume_narration(&mut self) {
+        if self.lanes.is_some() {
+            return;
+        }
         let cursor = self.session.world().events();
         let beginning = self.beginning();
         let mut narrator = Narrator::new(match self.narration() {

@@ -33,11 +33,17 @@ impl Player {
 
     /// Goes to the next event, if there is one.
     pub fn step(&mut self) {
+        if self.lanes.is_some() {
+            return self.step_in_lanes();
+        }
         self.navigate(|session| session.next_at().is_some() && session.step());
     }
 
     /// Goes back to the previous event, if there is one.
     pub fn back(&mut self) {
+        if self.lanes.is_some() {
+            return self.step_back_in_lanes();
+        }
         self.navigate(Session::back);
     }
 
@@ -48,6 +54,9 @@ impl Player {
 
     /// Goes to a time within the computed part of the run, µs.
     pub fn seek_time(&mut self, at: u64) {
+        if self.lanes.is_some() {
+            return self.show_lanes_at(at);
+        }
         self.navigate(|session| session.seek_time(at));
         if at <= self.session.head().now() {
             self.show_at(at);
@@ -56,6 +65,9 @@ impl Player {
 
     /// Goes to the moment at which all nodes have started.
     pub fn home(&mut self) {
+        if self.lanes.is_some() {
+            return self.show_lanes_at(0);
+        }
         self.navigate(|session| session.seek(u32::from(session.scenario().nodes).min(session.head().events())));
     }
 
@@ -71,6 +83,10 @@ impl Player {
 
     /// Goes to the last computed event.
     pub fn end(&mut self) {
+        if self.lanes.is_some() {
+            let head_us = self.head_of_lanes();
+            return self.show_lanes_at(head_us);
+        }
         self.navigate(|session| session.seek(session.head().events()));
     }
 }

@@ -90,6 +90,9 @@ impl Player {
 
     /// Says what twin 0 or 1 of a node has at a log index of the last view, or returns `None` if it has nothing there.
     pub fn describe_entry(&mut self, node: NodeId, twin: usize, index: u64) -> Option<String> {
+        if let Some(lane) = self.active_lane() {
+            return self.lane_mut(lane)?.describe_entry(node, twin, index);
+        }
         let shown = self.shown();
         let perspective = Perspective::of(&self.session, self.options.perspective, &mut self.cache.known);
         let cluster = Cluster::of(&perspective, shown);

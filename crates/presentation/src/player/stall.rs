@@ -21,7 +21,7 @@ impl Player {
     /// and changes nothing if there is no stall within the search limit.
     pub fn show_stall(&mut self) -> Option<Diagnosis> {
         // A single node's perspective must not reveal the cause, and a user-written protocol cannot be diagnosed.
-        if self.perspective().is_some() || self.session.scenario().protocol.source().is_some() {
+        if self.perspective().is_some() || self.lanes.is_some() || self.session.scenario().protocol.source().is_some() {
             return None;
         }
         let (event, diagnosis) = next_stall(self.session.world().clone(), &mut self.session.stall_watch())?;

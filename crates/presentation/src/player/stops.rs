@@ -36,7 +36,10 @@ impl Player {
 
     /// Begins to play up to the next stop. Returns false, and pauses, if none is near.
     pub fn play_to_next_stop(&mut self) -> bool {
-        if self.captions().is_empty() { self.begin_next(|beat| !beat.repeats) } else { self.play_to_next_caption() }
+        if !self.captions().is_empty() {
+            return self.play_to_next_caption();
+        }
+        if self.lanes.is_some() { self.play_to_outcome_of_lanes() } else { self.begin_next(|beat| !beat.repeats) }
     }
 
     /// Pauses, and goes to the previous stop or to the [beginning](Player::beginning). Returns false if the cursor is
@@ -85,7 +88,8 @@ impl Player {
     /// Returns whether the headline shows the slide's caption, which it does until the first stop.
     pub fn shows_caption(&self) -> bool {
         // While the run moves by beats, the caption also stays during the animation that leads to the first stop.
-        let may_be_at_beginning = self.narrator.is_some() || self.session.world().events() == self.beginning();
+        let may_be_at_beginning =
+            self.narrator.is_some() || self.lanes.is_some() || self.session.world().events() == self.beginning();
         may_be_at_beginning
             && self.narrated_beats().is_empty()
             && self.options.perspective.is_none()
@@ -131,6 +135,9 @@ impl Player {
 
     /// Returns whether no event follows by itself. Under a manual scheduler, a timer can be due and never fire.
     fn has_no_next_event(&mut self) -> bool {
+        if self.lanes.is_some() {
+            return self.ended();
+        }
         self.session.next_at().is_none() || !self.session.world().clone().step()
     }
 }

@@ -36,9 +36,14 @@ impl Player {
         !self.watch.is_empty() || self.has_challenge()
     }
 
+    /// Returns whether a lesson has asked a question about this run.
+    pub(crate) fn is_asked_about(&self) -> bool {
+        self.task.asked_at.is_some()
+    }
+
     /// Returns whether the visitor tells a story by hand. Each action then takes effect at once, without playback.
     pub fn is_story(&self) -> bool {
-        !self.has_task() && is_played_by_hand(self.session.world())
+        !self.has_task() && self.lanes.is_none() && is_played_by_hand(self.session.world())
     }
 
     /// Returns whether the current challenge, if there is one, allows interventions of this kind.

@@ -4,6 +4,7 @@
 //! - [`condition`]: predicates on a run, such as "n1 is the leader".
 //! - [`preset`]: named groups of protocol settings.
 //! - [`recording`]: a scenario plus the actions that the user took during the run.
+//! - [`side_by_side`]: the lanes that repeat a recording's faults.
 //! - [`link`]: encodes a recording as a shareable URL fragment.
 //! - [`program`]: scenarios that embed the JavaScript source of their protocol.
 //! - `fields`: helpers that validate JSON objects and produce readable errors.
@@ -33,6 +34,7 @@ pub mod preset;
 pub mod program;
 pub mod recording;
 mod script;
+pub mod side_by_side;
 mod write;
 
 pub use condition::Condition;

@@ -1,6 +1,8 @@
 //! Parses and validates the JSON of a scenario (the definition of a run) and of a recording (a scenario plus the user's
 //! interventions). Every error message starts with the path of the offending field.
 
+mod side_by_side;
+
 pub use super::script::moment;
 
 use super::error::ScenarioError;
@@ -11,6 +13,7 @@ use super::loader::Lookup;
 use super::names::Names;
 use super::preset::Preset;
 use super::recording::{Action, Recording};
+use super::side_by_side::SideBySide;
 use super::{hidden_variant, loader, script};
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{MAX_NODES, Setting, SettingKind, SettingValue};
@@ -80,8 +83,8 @@ impl Action {
 /// Reads a recording from the decoded JSON of a link.
 pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, ScenarioError> {
     let root = Path::Root("the recording");
-    let object =
-        Object::open(json, &root, "a recording", &["engine", "scenario", "interventions", "cursor", "left_at_us"])?;
+    let fields = ["engine", "scenario", "interventions", "cursor", "left_at_us", "side_by_side", "unrepeated"];
+    let object = Object::open(json, &root, "a recording", &fields)?;
     let engine = object.required("engine", "the version of the engine", |json| unsigned(json, 0, u32::MAX.into()))?;
     let scenario = scenario_of(object.required("scenario", "a scenario", Some)?, lookup)?;
     let names = Names::of(scenario.protocol);
@@ -93,7 +96,10 @@ pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, S
     };
     let cursor = object.integer("cursor", "an event", 0, bounds::EVENTS)?;
     let left_at_us = object.integer("left_at_us", "a number of microseconds", 0, bounds::AT_MS * 1000)?;
-    Ok(Recording { scenario, interventions, cursor, left_at_us, engine: engine as u32 })
+    let read_side_by_side = |json| SideBySide::read(json, &Path::Field(&root, "side_by_side"), &scenario);
+    let side_by_side = object.get("side_by_side").map(read_side_by_side).transpose()?;
+    let unrepeated = object.optional("unrepeated", "a string", Value::as_str)?.map(str::to_owned);
+    Ok(Recording { scenario, interventions, cursor, left_at_us, side_by_side, unrepeated, engine: engine as u32 })
 }
 
 /// Reads script steps, and validates them against the nodes and the protocol of `scenario`.

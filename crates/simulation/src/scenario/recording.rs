@@ -2,6 +2,7 @@
 //! and how far it was played. It stores no simulation state, because the replay is deterministic.
 
 use super::format::{Scenario, Verb};
+use super::side_by_side::SideBySide;
 
 /// The version of the simulation's behaviour. It increases whenever the same recording would produce a different trace.
 pub const ENGINE: u32 = 1;
@@ -17,6 +18,10 @@ pub struct Recording {
     pub cursor: Option<u64>,
     /// The simulated time at which the user left the run, if that is later than the last replayed event.
     pub left_at_us: Option<u64>,
+    /// The lanes that the page shows in place of this run. `left_at_us` is their time.
+    pub side_by_side: Option<SideBySide>,
+    /// If the run is a replay, the page's list of the faults that it lacks.
+    pub unrepeated: Option<String>,
     /// The value of [`ENGINE`] when the recording was made.
     pub engine: u32,
 }
@@ -24,7 +29,15 @@ pub struct Recording {
 impl Recording {
     /// Creates a recording without interventions.
     pub fn new(scenario: Scenario) -> Self {
-        Recording { scenario, interventions: Vec::new(), cursor: None, left_at_us: None, engine: ENGINE }
+        Recording {
+            scenario,
+            interventions: Vec::new(),
+            cursor: None,
+            left_at_us: None,
+            side_by_side: None,
+            unrepeated: None,
+            engine: ENGINE,
+        }
     }
 }
 

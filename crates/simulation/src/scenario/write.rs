@@ -9,6 +9,7 @@ use super::format::{
 use super::names::Names;
 use super::parse::{self, LINKS, MODELS, SCHEDULERS, STATE_MACHINES};
 use super::recording::{Action, Intervention, Recording};
+use super::side_by_side::{LaneSetup, SharedAction, SideBySide};
 use super::{json, loader, node_name};
 use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 use serde_json::{Map, Value, json};
@@ -54,6 +55,35 @@ pub(super) fn recording(recording: &Recording) -> Value {
     }
     if let Some(left_at) = recording.left_at_us {
         json["left_at_us"] = left_at.into();
+    }
+    if let Some(side_by_side) = &recording.side_by_side {
+        json["side_by_side"] = side_by_side_to_json(side_by_side, &names);
+    }
+    if let Some(unrepeated) = &recording.unrepeated {
+        json["unrepeated"] = unrepeated.as_str().into();
+    }
+    json
+}
+
+fn side_by_side_to_json(SideBySide { nodes, lanes, actions }: &SideBySide, names: &Names) -> Value {
+    let step = |action: &SharedAction| {
+        step_to_json(&Step { at_us: Some(action.at_us), verb: action.verb.clone(), optional: false }, names)
+    };
+    json!({
+        "nodes": nodes,
+        "lanes": Vec::from_iter(lanes.iter().map(lane_to_json)),
+        "actions": Vec::from_iter(actions.iter().map(step)),
+        "leaders": Vec::from_iter(actions.iter().map(|action| action.leader.as_ref().map(node_name::write))),
+    })
+}
+
+fn lane_to_json(lane: &LaneSetup) -> Value {
+    let mut json = json!({ "protocol": lane.protocol.id, "network": keyword_for(MODELS, lane.model) });
+    if lane.variant != "correct" {
+        json["variant"] = lane.variant.into();
+    }
+    if lane.crashes_are_pauses {
+        json["crashes_are_pauses"] = true.into();
     }
     json
 }

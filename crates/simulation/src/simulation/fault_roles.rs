@@ -68,7 +68,7 @@ pub fn with_nodes(verb: &Verb, map: impl Fn(NodeId) -> NodeId) -> Verb {
 }
 
 /// Returns the nodes and roles that a step names.
-pub(crate) fn named_nodes(verb: &Verb) -> NodeSet {
+pub fn named_nodes(verb: &Verb) -> NodeSet {
     let named = std::cell::Cell::new(NodeSet::default());
     with_nodes(verb, |node| {
         named.set(named.get().union(NodeSet::of(node)));

@@ -29,7 +29,7 @@ mod timeline;
 mod trace;
 mod traffic;
 mod types;
-mod values;
+pub(crate) mod values;
 mod world;
 
 pub use application::{Application, Delivery, FIRST_ONE_SHOT};

@@ -130,6 +130,19 @@ impl RoleBinder {
         }
     }
 
+    /// Returns the step that [`RoleBinder::bind`] turns into `verb`, and the label of `leader`.
+    pub(crate) fn unbind(&self, verb: &Verb, leader: Option<NodeId>) -> (Verb, Option<NodeId>) {
+        let label_in = |nodes: &[NodeId], node: NodeId| {
+            nodes.iter().position(|other| *other == node).map_or(node, |label| NodeId(label as u8))
+        };
+        let labelled = |nodes: &[NodeId]| with_nodes(verb, |node| label_in(nodes, node));
+        // A repair needs the labels that its nodes had when the fault began.
+        let is_same_fault =
+            |fault: &&BoundFault| fault.key().is_some() && fault.key() == FaultKey::of(&labelled(&fault.nodes));
+        let nodes = self.ongoing.iter().rfind(is_same_fault).map_or(&self.nodes, |fault| &fault.nodes);
+        (labelled(nodes), leader.map(|leader| label_in(nodes, leader)))
+    }
+
     /// Binds the Byzantine nodes of the earlier run, and the audiences of their twins, to those of the new run.
     pub(crate) fn begin_byzantine_fault(&mut self, config: &ByzantineConfig, leader: Option<NodeId>) {
         let Some(role) = self.roles.byzantine else { return };

@@ -135,7 +135,7 @@ impl Values {
 }
 
 /// Parses a membership change such as "add n3" or "remove n3".
-fn parse_membership(text: &str, nodes: usize) -> Option<Membership> {
+pub(crate) fn parse_membership(text: &str, nodes: usize) -> Option<Membership> {
     let (verb, node) = text.split_once(' ')?;
     let node = node.strip_prefix('n')?;
     let number: u8 = node.parse().ok().filter(|number| usize::from(*number) < nodes)?;

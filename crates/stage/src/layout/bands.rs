@@ -213,13 +213,14 @@ impl<'a> Bands<'a> {
     fn constant_heights(&self, side: usize) -> BandHeights {
         let content = self.content;
         let line = self.line_height();
+        let label_line = if content.detail.is_lane() { 0.0 } else { line };
         if side > 0 {
-            let labels = if content.folding < Folding::SideLabels { line } else { 0.0 };
+            let labels = if content.folding < Folding::SideLabels { label_line } else { 0.0 };
             return BandHeights { wall: BARE_WALL_HEIGHT, side_note: 0.0, labels, headings: 0.0 };
         }
         let has_names = content.is_large_cluster() && content.shows_entries();
         let heading_lines = u8::from(self.has_commit_lines()) + u8::from(has_names);
-        BandHeights { wall: 0.0, side_note: 0.0, labels: line, headings: f64::from(heading_lines) * line }
+        BandHeights { wall: 0.0, side_note: 0.0, labels: label_line, headings: f64::from(heading_lines) * label_line }
     }
 
     fn numbers_columns(&self) -> bool {
@@ -299,7 +300,7 @@ impl<'a> Bands<'a> {
         if side == 0 && has_labels && content.problem == Problem::Broadcast && content.detail.shows(Topic::Deliveries) {
             self.count_deliveries(labels_y);
         }
-        if side == 0 && content.shows_network() {
+        if side == 0 && has_labels && content.shows_network() {
             self.describe_links(labels_y, headings_y);
         }
         if heights.side_note > 0.0 || has_labels {

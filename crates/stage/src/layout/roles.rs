@@ -124,7 +124,7 @@ pub(super) fn lines(
             _ => !text_box.try_add(&evidence.brief(*fact), RoleKind::Fact, Overflow::Omit),
         });
     }
-    if shows_logs && !adds_epoch && is_crashed_without_log(content, node) {
+    if shows_logs && !adds_epoch && is_crashed_without_log(content, node) && !content.detail.is_lane() {
         text_box.add(words::NO_COMMAND_ON_DISK, RoleKind::Fact);
     }
     text_box.lines

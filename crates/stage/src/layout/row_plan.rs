@@ -102,7 +102,8 @@ impl RowPlan {
 fn arrange_nodes(content: &Content<'_>, room: Room, row_height: f64) -> Ring {
     let view = room.without_panel();
     let rows = content.slot_total();
-    let has_clients = content.shows_logs() && !view.is_compact() && !content.is_large_cluster();
+    let has_clients =
+        content.shows_logs() && !view.is_compact() && !content.is_large_cluster() && !content.detail.is_lane();
     let mut width = ring_width(content, view);
     let mut left = if has_clients { sizes::clients_width(width, view) } else { 0.0 };
     if has_clients && content.links.is_some_and(|links| links.needs_room) {
@@ -123,6 +124,7 @@ fn arrange_nodes(content: &Content<'_>, room: Room, row_height: f64) -> Ring {
 /// Returns the width for the nodes and their links: as much as the picture beside them can spare.
 fn ring_width(content: &Content<'_>, view: Room) -> f64 {
     let (compact_share, wide_share) = match content.picture {
+        _ if content.detail.is_lane() => (0.34, 0.2),
         Picture::Lists | Picture::Orders(_) => (0.45, 0.3),
         Picture::Attempts(_) if content.links.is_some_and(|links| links.needs_room) => (0.4, 0.33),
         Picture::Attempts(_) => (0.4, 0.27),

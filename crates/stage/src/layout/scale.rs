@@ -58,6 +58,7 @@ pub(super) fn spans(content: &Content<'_>, overview: &Overview, sizes: &Sizes, w
 
     spans.extend(overview.segments.iter().enumerate().map(|(number, segment)| {
         let width = match segment.length() as f64 {
+            length if let Some(shared) = overview.shared_length => (width - sizes.gap) * length / shared as f64,
             length if is_uncommitted(segment) => uncommitted_width * length / uncommitted,
             _ if segment.is_band => bands_width / band_count as f64,
             length => stripe * length,

@@ -51,6 +51,11 @@ const MIN_FITTED_TALL_ROW_HEIGHT: f64 = 36.0;
 const MIN_FITTED_ROW_HEIGHT: f64 = 28.0;
 /// The minimum height of such a row beside a ring. Nine of them fit on a phone.
 const MIN_RING_TALL_ROW_HEIGHT: f64 = 34.0;
+/// The size of a cell in a lane, the width of its column on a shared scale, and the maximum height of its row.
+const LANE_CELL: f64 = 34.0;
+const LANE_COLUMN: f64 = 48.0;
+const COMPACT_LANE_COLUMN: f64 = 42.0;
+const MAX_LANE_ROW_HEIGHT: f64 = 56.0;
 /// The width below which a side panel can make the stage compact.
 const PANEL_BREAKPOINT: f64 = 1000.0;
 /// The width of the node's name at the start of its role, as a multiple of the font size.
@@ -257,6 +262,9 @@ pub(super) fn ring_row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     if content.is_large_cluster() {
         return row_heights(content, view);
     }
+    if content.detail.is_lane() {
+        return [MIN_FITTED_ROW_HEIGHT, MIN_ROW_HEIGHT, view.scale() * MAX_LANE_ROW_HEIGHT];
+    }
     let mut min_height = min_ring_row_height(view);
     // A page that may scroll reserves space for the pending work. A projector, which has larger text, cannot spare it.
     if !content.fits_window && view.scale() <= 1.0 {
@@ -313,6 +321,7 @@ fn role_header_height(content: &Content<'_>, room: Room) -> f64 {
     let shown = content.shows_entries()
         && room.is_compact()
         && !content.shows_spacetime_diagram()
+        && !content.detail.is_lane()
         && !content.is_large_cluster();
     if shown { (ROLE_HEADER_EM * room.font).ceil() } else { 0.0 }
 }
@@ -407,6 +416,7 @@ fn row_name_width(content: &Content<'_>, room: Room) -> f64 {
 fn full_cell_size(content: &Content<'_>, room: Room) -> f64 {
     let has_few_rows = content.cluster.nodes.len() <= 4 && !content.shows_spacetime_diagram();
     match room.scale() {
+        scale if content.detail.is_lane() => LANE_CELL * scale,
         scale if room.is_compact() => 36.0 * scale,
         scale if room.width < NARROW_BREAKPOINT * scale => 40.0 * scale,
         scale if scale > 1.0 => 44.0 * scale,
@@ -528,7 +538,9 @@ impl Sizes {
         let min_width = min_size.max(if prefers_short_terms { short_term_width } else { full_term_width });
         let term_width = if self.term_beside { epoch_width } else { 0.0 };
         let names = content.name_widths();
+        let has_shared_scale = content.overview.is_some_and(|overview| overview.shared_length.is_some());
         let [preferred, preferred_wide] = [names.short, names.widest].map(|name_width| match content.picture {
+            _ if has_shared_scale => room.scale() * if self.compact { COMPACT_LANE_COLUMN } else { LANE_COLUMN },
             _ if self.many => DENSE_COLUMN_WIDTH,
             Picture::Lists | Picture::Orders(_) => min_width.max(name_width * font + NAME_PADDING + term_width).ceil(),
             // The other pictures measure their space in columns of a fixed width.
@@ -547,7 +559,7 @@ impl Sizes {
         let spare = log_width - shown as f64 * (self.column + self.gap);
         self.wide_column = preferred_wide.min(self.column + spare.max(0.0) / shown_wide.max(1) as f64).floor();
         self.has_short_terms = self.column < full_term_width;
-        if !self.many && (self.column < preferred || self.wide_column < preferred_wide) {
+        if !self.many && (has_shared_scale || self.column < preferred || self.wide_column < preferred_wide) {
             let fitting = |column: f64, name_width: f64| (column - MIN_NAME_PADDING - term_width) / name_width;
             let fitting = fitting(self.column, names.short).min(fitting(self.wide_column, names.widest));
             self.name = self.name.min(fitting).max(MIN_NAME_FONT);

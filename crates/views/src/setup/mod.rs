@@ -6,6 +6,7 @@ pub mod byzantine;
 mod choices;
 pub mod delays;
 mod families;
+mod lane;
 mod networks;
 pub(crate) mod prelude;
 pub mod restart;
@@ -19,6 +20,7 @@ pub use choices::{
     with_protocol,
 };
 pub use families::Family;
+pub use lane::lane_scenario;
 pub use networks::{LateMessages, MODELS, first_suspicion, insert_step, opens_at, set_late_messages, steps_with_times};
 
 use consensus_protocols::protocol::{Problem, Setting, SettingKind, SettingValue};

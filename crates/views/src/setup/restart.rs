@@ -34,7 +34,8 @@ fn is_setup(scenario: &Scenario, at_us: u64, verb: &Verb) -> bool {
         || (verb.is_proposal() && scenario.clients.is_none())
 }
 
-fn is_fault(verb: &Verb) -> bool {
+/// Returns whether a step is a fault, and neither a repair nor an input.
+pub fn is_fault(verb: &Verb) -> bool {
     !verb.is_proposal() && !is_repair(verb) && !verb.changes_simulation()
 }
 

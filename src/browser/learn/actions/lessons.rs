@@ -109,6 +109,10 @@ pub(crate) fn set_step(cx: &AppContext, lesson: Rc<Lesson>, step: usize) -> Resu
             show_activity(cx, activity);
         }
     }
+    if let Some(lanes) = lesson.steps.get(step).and_then(|step| step.lanes.clone()) {
+        Playback::of(cx).change(|player| player.show_side_by_side(lanes))?;
+        Playback::of(cx).publish();
+    }
     match lesson.steps.get(step).map(|step| &step.exercise) {
         Some(Exercise::Question(question)) => {
             // Choose a speed at which the outcome takes only a few seconds, and mark where the question is asked.

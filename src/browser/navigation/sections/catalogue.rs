@@ -9,7 +9,7 @@ use consensus_audit::message_log;
 use consensus_narration::details::Details;
 use consensus_position as position;
 use consensus_position::Kind::{Broadcast, Paxos};
-use consensus_presentation::compare::Kind;
+use consensus_presentation::lanes::{self, Comparison};
 use consensus_teaching::outline;
 
 impl Feature {
@@ -257,9 +257,16 @@ fn explore_features() -> Vec<Feature> {
         Feature::tab(
             Explore,
             "Compare",
-            pane_route(Pane::Compare(Kind::Protocols)),
-            "The same faults under other protocols or networks.",
+            pane_route(Pane::Costs),
+            "What a command costs in each protocol, and runs side by side.",
             "comparison",
+        ),
+        Feature::searchable(
+            Explore,
+            lanes::words::TITLE,
+            Destination::Lanes(Comparison::Networks.id().to_owned()).into(),
+            "The same faults under other protocols or networks.",
+            "lanes compare comparison",
         ),
         Feature::searchable(
             Explore,

@@ -3,8 +3,6 @@
 pub(crate) const SEARCH: &str = "Search";
 pub(crate) const SEARCH_KEY: &str = "Search (press /)";
 pub(crate) const MANUAL: &str = "Manual";
-pub(crate) const NO_COMPARISON: &str =
-    "Only runs of a built-in replicated log with random delivery can be compared. Choose Raft, for instance.";
 pub(crate) const NOT_OPENED: &str = "This address cannot be opened.";
 pub(crate) const TO_PLAYGROUND: &str = "Open the playground";
 

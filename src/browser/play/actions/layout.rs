@@ -1,8 +1,8 @@
 //! Actions that change the [`Layout`] of a run: its main pane, its side panel and its perspective.
 
-use crate::browser::navigation::actions::{open_overlay, show_error};
+use crate::browser::navigation::actions::{notify, open_overlay, report_error};
+use crate::browser::navigation::error::ActionError;
 use crate::browser::navigation::router::{current_route, save_to_history};
-use crate::browser::navigation::sections::words;
 use crate::browser::navigation::state::{Overlay, ScreenState, Tool};
 use crate::browser::platform::address::{self, HistoryEntry};
 use crate::browser::platform::context::AppContext;
@@ -11,7 +11,8 @@ use crate::browser::play::state::PlayState;
 use crate::route::{Dialog, Layout, Pane};
 use consensus_figures::figure;
 use consensus_narration::details::Details;
-use consensus_presentation::compare::Kind;
+use consensus_presentation::lanes::{self, open_old_link};
+use consensus_presentation::player::Player;
 use consensus_protocols::protocol::NodeId;
 use consensus_views::state::origin::is_javascript;
 use std::mem::discriminant;
@@ -22,6 +23,22 @@ pub(crate) fn apply_layout(cx: &AppContext, requested: Layout) {
     if !state.has_run() || requested == Layout::default() {
         return;
     }
+    if requested.comparison.is_some() && !address::embedded() && state.activity().is_none() {
+        report_error(cx, compare(cx, requested));
+    }
+    // The panes and panels describe a single run.
+    let has_lanes = Playback::of(cx).query(|player| player.side_by_side().is_some());
+    let requested = match requested {
+        Layout { pane, .. } if has_lanes && pane.compares() => Layout { pane, ..Layout::default() },
+        Layout { dialog, .. } if has_lanes && dialog == Some(Dialog::Share) => Layout { dialog, ..Layout::default() },
+        _ if has_lanes && requested.comparison.is_some() => Layout::default(),
+        _ if has_lanes && (Layout { is_detailed: false, ..requested }) != Layout::default() => {
+            report_error(cx, Playback::of(cx).change(|player| player.open_alone(0)));
+            cx.update(|play: &mut PlayState| play.scenario = Playback::of(cx).scenario().into());
+            requested
+        }
+        _ => requested,
+    };
     let (event_count, message_count) =
         Playback::of(cx).read(|session, _| (session.world().events(), session.world().trace().messages.len()));
     let node_exists = |node: &NodeId| node.0 < cx.get::<PlayState>().scenario.nodes;
@@ -33,16 +50,7 @@ pub(crate) fn apply_layout(cx: &AppContext, requested: Layout) {
         return cx.update(|state: &mut ScreenState| state.layout = layout);
     }
 
-    layout.pane = match requested.pane {
-        Pane::Compare(kind) if !Kind::of(&cx.get::<PlayState>().scenario).contains(&kind) => {
-            show_error(cx, words::NO_COMPARISON);
-            Pane::Stage
-        }
-        pane => pane,
-    };
-    if matches!(layout.pane, Pane::Compare(_)) {
-        layout.fault = requested.fault;
-    }
+    layout.pane = requested.pane;
     if layout.pane == Pane::Diagram {
         layout.explained = requested.explained.filter(|event| *event < event_count);
         layout.clocks = requested.clocks;
@@ -63,6 +71,21 @@ pub(crate) fn apply_layout(cx: &AppContext, requested: Layout) {
     if let Some(dialog) = requested.dialog {
         open_dialog(cx, dialog);
     }
+}
+
+/// Turns the run into the lanes that `&compare=` asks for, unless that has been done.
+fn compare(cx: &AppContext, Layout { comparison, fault, .. }: Layout) -> Result<(), ActionError> {
+    let playback = Playback::of(cx);
+    let recording = playback.query(Player::recording);
+    let (Some(comparison), None) = (comparison, &recording.side_by_side) else { return Ok(()) };
+    let (recording, other_protocols) = open_old_link(recording, comparison, fault)?;
+    playback.change(|player| player.open(recording))?;
+    cx.update(|play: &mut PlayState| play.scenario = playback.scenario().into());
+    playback.publish();
+    if !other_protocols.is_empty() {
+        notify(cx, lanes::words::other_protocols(&other_protocols));
+    }
+    Ok(())
 }
 
 fn open_dialog(cx: &AppContext, dialog: Dialog) {
@@ -105,16 +128,13 @@ pub(crate) fn show_network(cx: &AppContext, is_open: bool) {
 }
 
 /// Switches to another view of the run without adding a history entry.
-pub(crate) fn set_pane(cx: &AppContext, pane: Pane) {
+fn set_pane(cx: &AppContext, pane: Pane) {
     cx.update(|state: &mut ScreenState| {
         state.layout.pane = pane;
         state.layout.explained = None;
         state.overlay = None;
         state.tool = None;
         state.layout.clocks = None;
-        if !matches!(pane, Pane::Compare(_)) {
-            state.layout.fault = None;
-        }
         // The details panel describes nodes, which only these two panes show.
         if !matches!(pane, Pane::Stage | Pane::Diagram) {
             state.layout.set_details(None);

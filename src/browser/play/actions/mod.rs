@@ -2,6 +2,7 @@
 
 pub(crate) mod byzantine;
 pub(crate) mod changes;
+pub(crate) mod lanes;
 pub(crate) mod layout;
 pub(crate) mod menu;
 pub(crate) mod planning;

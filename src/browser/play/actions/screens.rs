@@ -35,7 +35,7 @@ pub(crate) fn start_in_playground(cx: &AppContext, scenario: &Scenario) -> Resul
 /// Saves the playground's run if it is on screen, so that *Play* can return to it.
 pub(crate) fn suspend_run(cx: &AppContext) {
     if matches!(cx.get::<ScreenState>().screen, Screen::Run) {
-        let recording = Some(Rc::new(Playback::of(cx).read(|session, _| session.recording())));
+        let recording = Some(Rc::new(Playback::of(cx).query(Player::recording)));
         let link = Playback::of(cx).query(Player::link).ok();
         let playing = Playback::of(cx).playing();
         cx.update(|play: &mut PlayState| play.suspended = SuspendedRun { recording, link, playing, replaced: false });

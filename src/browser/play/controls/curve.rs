@@ -2,20 +2,22 @@
 //! and serves as the slider for seeking. A [`ProgressChart`] holds the plotted data.
 
 mod axis;
+mod slider;
+
+pub(crate) use axis::Axis;
+pub(crate) use slider::Slider;
 
 use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::description::describe_clicked;
-use crate::browser::play::playback::use_playback;
-use axis::{Annotations, Axis};
+use axis::Annotations;
 use consensus_presentation::network_panel::Baseline;
-use consensus_presentation::player::Player;
 use consensus_presentation::timeline::curve::ProgressChart;
 use consensus_presentation::timeline::words;
 use consensus_simulation::account::Outage;
 use consensus_views::geometry::px;
 use std::rc::Rc;
-use web_sys::{Element, HtmlInputElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 // Lengths are in pixels, and y grows downwards.
@@ -47,20 +49,12 @@ pub(super) struct CurveProps {
     pub gst: Option<u64>,
 }
 
-/// The state of playback when the pointer went down on the slider.
-#[derive(Clone, Copy, Default)]
-struct BeforeDrag {
-    event: u32,
-    was_playing: bool,
-}
-
 /// Renders the plot, and the range input that seeks in it.
 #[component]
 pub(super) fn Curve(
     CurveProps { story, events, outages, baseline, is_detailed, is_counted, gst }: &CurveProps,
 ) -> Html {
     let cx = use_app_context();
-    let playback = use_playback();
     let container = use_node_ref();
     let (width, _) = dom::use_size(&container);
     // Measure again when the width changes, because projector mode changes the font size as well.
@@ -83,30 +77,6 @@ pub(super) fn Curve(
     let cursor = axis.x(story.now);
     let LabelPlacement { anchor, label_x, label_y, cursor_top } = plot.place_cursor_label(&label);
 
-    let oninput = {
-        let playback = playback.clone();
-        move |event: InputEvent| {
-            if let Ok(time_ms) = dom::value(&event).parse::<u64>() {
-                playback.change(|player| player.seek_time(time_ms * 1000));
-                // The axis extends beyond the last event. If the run did not move there, nothing is rendered again.
-                let shown_ms = playback.query(Player::shown) / 1000;
-                event.target_unchecked_into::<HtmlInputElement>().set_value(&shown_ms.to_string());
-            }
-        }
-    };
-    let before_drag = use_mut_ref(BeforeDrag::default);
-    let onpointerdown = {
-        let (playback, before_drag, event) = (playback.clone(), before_drag.clone(), *events);
-        move |_| *before_drag.borrow_mut() = BeforeDrag { event, was_playing: playback.playing() }
-    };
-    // The browser cancels the pointer when a touch turns into scrolling. Undo the accidental seek.
-    let onpointercancel = move |_| {
-        let BeforeDrag { event, was_playing } = *before_drag.borrow();
-        playback.seek(event);
-        if was_playing {
-            playback.play();
-        }
-    };
     html! {
         <div class="story" ref={container} onclick={move |event| _ = describe_clicked(&cx, &event)}>
             <svg viewBox={format!("0 0 {width:.0} {HEIGHT}")} aria-hidden="true">
@@ -129,10 +99,8 @@ pub(super) fn Curve(
                 <circle class="now" cx={px(cursor)} cy={px(AXIS_Y)} r="5.5" />
                 <text id="now" class={classes!("count", anchor)} x={px(label_x)} y={px(label_y)}>{ label }</text>
             </svg>
-            <input id="scrub" type="range" min="0" max={(story.span / 1000).to_string()} step="1"
-                value={(story.now / 1000).to_string()} aria-label={words::SCRUB}
-                aria-valuetext={format!("{}, {count_label}{outage_text}", words::at(story.now, *events))} {oninput}
-                {onpointerdown} {onpointercancel} />
+            <Slider now_us={story.now} span_us={story.span}
+                text={format!("{}, {count_label}{outage_text}", words::at(story.now, *events))} />
         </div>
     }
 }

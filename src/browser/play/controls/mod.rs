@@ -4,7 +4,7 @@ pub(crate) mod branches;
 pub(crate) mod byzantine;
 pub(crate) mod changes;
 pub(crate) mod command;
-mod curve;
+pub(crate) mod curve;
 pub(crate) mod faults;
 pub(crate) mod menu;
 pub(crate) mod network;

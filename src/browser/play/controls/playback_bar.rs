@@ -8,6 +8,7 @@ use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
 use crate::browser::play::actions::layout::{set_details, show_pane};
 use crate::browser::play::beats;
+use crate::browser::play::lanes::curves::Curves;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::run::{Run, use_run};
 use crate::route::Pane;
@@ -60,15 +61,19 @@ pub(crate) fn PlaybackBar(PlaybackBarProps { embed }: &PlaybackBarProps) -> Html
                 { play_button(cx, run, "play") }
                 { beats::next(cx) }
             </div>
-            <curve::Curve story={run.view.story.clone()} events={clock.event} outages={run.outages()} {baseline}
-                is_detailed={state.layout.is_detailed} {is_counted} {gst} />
+            if run.has_lanes() {
+                <Curves />
+            } else {
+                <curve::Curve story={run.view.story.clone()} events={clock.event} outages={run.outages()} {baseline}
+                    is_detailed={state.layout.is_detailed} {is_counted} {gst} />
+            }
             <div class="pace">
                 <select id="speed" aria-label={words::SPEED} {onchange}>
                     { for SPEEDS.iter().enumerate().map(speed) }
                 </select>
                 <span class="quiet" aria-hidden="true">{ if clock.quiet { words::QUIET } else { "" } }</span>
             </div>
-            if !embed {
+            if !embed && !run.has_lanes() {
                 <nav class="closer" aria-label={words::CLOSER}>
                     { changes::undo_without_run_line(cx, run, "tool") }
                     // A protocol written in JavaScript has no pseudocode; the editor shows its source.

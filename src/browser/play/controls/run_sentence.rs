@@ -3,11 +3,13 @@
 
 mod panels;
 
+pub(crate) use panels::comparisons;
+
 use super::{changes, network, take_over};
 use crate::browser::navigation::actions::{close_overlay, open_overlay};
 use crate::browser::navigation::state::Overlay;
-use crate::browser::platform::context::use_app_context;
-use crate::browser::play::run::use_run;
+use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::Explained;
 use consensus_presentation::player::changes::unrepeated_faults;
 use consensus_simulation::scenario::Scenario;
@@ -64,18 +66,7 @@ pub(crate) fn RunSentence(props: &RunSentenceProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
     let scenario = &run.scenario;
-    let menu_button = |id: &'static str, text: String, hint: &'static str, panel: Overlay| {
-        let is_open = overlay.as_ref() == Some(&panel);
-        let onclick = if is_open { cx.on(close_overlay) } else { cx.on_with(panel, open_overlay) };
-        // Keep browsers from translating protocol names such as "Raft".
-        let translate = (id == "protocol").then_some("no");
-        html! {
-            <button type="button" {id} class="menu" title={hint} {translate} aria-expanded={is_open.to_string()}
-                {onclick}>
-                { text }
-            </button>
-        }
-    };
+    let menu = |id, text, hint, panel| menu_button(&cx, overlay.as_ref(), id, text, hint, panel);
     let title = protocol_title(scenario);
 
     // Whether the network model's delay bound holds: always so far (`Kept`), not now, again, or never again (`Ended`).
@@ -98,16 +89,16 @@ pub(crate) fn RunSentence(props: &RunSentenceProps) -> Html {
         <>
             <div class="run-line">
                 <p class="run" aria-label={words::LABEL}>
-                    { menu_button("protocol", title, words::PROTOCOLS, Overlay::Protocols) }
+                    { menu("protocol", title, words::PROTOCOLS, Overlay::Protocols) }
                     <span class="filler">{ words::ON }</span>
-                    { menu_button("nodes", words::nodes(scenario.nodes), words::NODES, Overlay::Nodes) }
+                    { menu("nodes", words::nodes(scenario.nodes), words::NODES, Overlay::Nodes) }
                     <span class="filler">{ words::OVER }{ article }</span>
-                    { menu_button("network", adjective.to_owned(), hint, Overlay::Models) }
+                    { menu("network", adjective.to_owned(), hint, Overlay::Models) }
                     <span class="filler">{ words::NETWORK }</span>
                     <span class="ending">{ ending }</span>
                     // `watch` is the author's description of what to look for in the run.
                     if !scenario.watch.is_empty() {
-                        { " " }{ menu_button("story", words::ABOUT.to_owned(), words::STORY, Overlay::Story) }
+                        { " " }{ menu("story", words::ABOUT.to_owned(), words::STORY, Overlay::Story) }
                     }
                 </p>
                 <div class="run-side">
@@ -131,19 +122,42 @@ pub(crate) fn RunSentence(props: &RunSentenceProps) -> Html {
             if !is_network_open && let Some(faults) = unrepeated_faults(&run) {
                 <p class="outside" id="unrepeated" role="status">{ faults }</p>
             }
-            {
-                match overlay {
-                    Some(Overlay::Protocols) => protocol_panel(&cx, scenario),
-                    Some(Overlay::Nodes) => size_panel(&cx, run.world()),
-                    Some(Overlay::Models) => model_panel(&cx, scenario, status.as_ref()),
-                    Some(Overlay::Story) => html! {
-                        <Panel key="story" title={words::STORY}>
-                            <p class="lead"><Explained text={scenario.watch.clone()} /></p>
-                        </Panel>
-                    },
-                    _ => html! {},
-                }
-            }
+            { open_panel(&cx, &run, overlay.as_ref(), status.as_ref()) }
         </>
+    }
+}
+
+/// Renders a word of the sentence, which opens or closes `panel`. `open` is the current overlay.
+pub(crate) fn menu_button(
+    cx: &AppContext,
+    open: Option<&Overlay>,
+    id: &'static str,
+    text: String,
+    hint: &'static str,
+    panel: Overlay,
+) -> Html {
+    let is_open = open == Some(&panel);
+    let onclick = if is_open { cx.on(close_overlay) } else { cx.on_with(panel, open_overlay) };
+    // Keep browsers from translating protocol names such as "Raft".
+    let translate = (id == "protocol").then_some("no");
+    html! {
+        <button type="button" {id} class="menu" title={hint} {translate} aria-expanded={is_open.to_string()} {onclick}>
+            { text }
+        </button>
+    }
+}
+
+/// Renders the panel of the menu that is open.
+pub(crate) fn open_panel(cx: &AppContext, run: &Run, open: Option<&Overlay>, status: Option<&NetworkStatus>) -> Html {
+    match open {
+        Some(Overlay::Protocols) => protocol_panel(cx, run),
+        Some(Overlay::Nodes) => size_panel(cx, run),
+        Some(Overlay::Models) => model_panel(cx, run, status),
+        Some(Overlay::Story) => html! {
+            <Panel key="story" title={words::STORY}>
+                <p class="lead"><Explained text={run.scenario.watch.clone()} /></p>
+            </Panel>
+        },
+        _ => html! {},
     }
 }

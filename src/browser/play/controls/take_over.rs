@@ -23,7 +23,7 @@ pub(crate) fn switch(cx: &AppContext, run: &Run, id: &'static str) -> Html {
     }
 }
 
-fn toggle(cx: &AppContext) {
+pub(crate) fn toggle(cx: &AppContext) {
     let playback = Playback::of(cx);
     if let Some(obstacle) = playback.query(take_over::obstacle) {
         return show_error(cx, obstacle);

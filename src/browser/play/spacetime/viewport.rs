@@ -41,7 +41,7 @@ pub fn use_viewport(run: &Run, canvas: &NodeRef) -> Rc<Viewport> {
             let stage = canvas.cast::<Element>().and_then(|canvas| canvas.closest(".stage").ok().flatten());
             let surface = canvas.cast::<HtmlCanvasElement>().and_then(Surface::new);
             let painter = surface.zip(stage).map(|(surface, stage)| SpaceTime::new(surface, stage, viewport));
-            let id = painter.map(|painter| playback.attach(Box::new(painter)));
+            let id = painter.map(|painter| playback.attach(Box::new(painter), None));
             let resize = EventListener::new(&window(), "resize", {
                 let playback = playback.clone();
                 move |_| playback.repaint()

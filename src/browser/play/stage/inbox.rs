@@ -2,15 +2,16 @@
 //! *tray*, which covers the other rows.
 
 use super::positioning::use_area;
-use super::row::focus_node;
+use super::row::find_node;
 use crate::browser::platform::context::{AppContext, use_app_context};
+use crate::browser::platform::dom;
 use crate::browser::platform::dom::use_first_focus;
 use crate::browser::play::actions::layout::set_details;
 use crate::browser::play::actions::menu;
 use crate::browser::play::actions::run::intervene;
 use crate::browser::play::panels::messages::other_actions;
 use crate::browser::play::playback::Playback;
-use crate::browser::play::run::{Run, use_run};
+use crate::browser::play::run::{Run, use_lane, use_run};
 use crate::browser::widgets::symbols::{Mark, colour_class, mark};
 use consensus_narration::details::messages::{MessageLine, Messages};
 use consensus_narration::details::{self, Details};
@@ -200,6 +201,7 @@ pub(super) struct TrayProps {
 pub(super) fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps) -> Html {
     let cx = use_app_context();
     let run = use_run();
+    let lane = use_lane();
     let element = use_area(relative_to_row(*area, *row_top));
     use_first_focus(&element);
     let ids: Vec<u32> = messages.iter().map(|message| message.id).collect();
@@ -227,7 +229,7 @@ pub(super) fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &Tra
     let node = messages[0].to;
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
-            focus_node(node);
+            dom::focus(find_node(lane, node));
             on_open.set(None);
         }
     };

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Attaches the painter while the component is mounted. Returns its latest report, which includes the inboxes.
 #[hook]
-pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>) -> UseStateHandle<Report> {
+pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>, lane: Option<usize>) -> UseStateHandle<Report> {
     let playback = use_playback();
     let canvas = canvas.clone();
     let shared = shared.clone();
@@ -21,7 +21,7 @@ pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>) -> UseStateHandle<Repo
         let surface = canvas.cast::<HtmlCanvasElement>().and_then(Surface::new);
         let on_report = Callback::from(move |report| setter.set(report));
         let painter = surface.map(|surface| MessagePainter::new(surface, shared, on_report));
-        let id = painter.map(|painter| playback.attach(Box::new(painter)));
+        let id = painter.map(|painter| playback.attach(Box::new(painter), lane));
         move || {
             if let Some(id) = id {
                 playback.detach(id);

@@ -8,6 +8,7 @@ use crate::browser::platform::context::use_app_context;
 use crate::browser::platform::dom;
 use crate::browser::play::actions::menu;
 use crate::browser::play::actions::run::apply_tool;
+use crate::browser::play::run::{Lane, use_lane};
 use crate::browser::widgets::symbols::colour_class;
 use consensus_presentation::controls::menu::Target;
 use consensus_protocols::protocol::{NodeId, NodeSet};
@@ -67,8 +68,9 @@ pub(super) struct TwinRowProps {
 pub(super) fn TwinRow(TwinRowProps { node, area, disc, role, children }: &TwinRowProps) -> Html {
     let element = use_row_area(*area, *disc);
     let id = node.id;
+    let lane = use_lane();
     let onclick = move |_: MouseEvent| {
-        if let Some(button) = dom::find::<web_sys::HtmlElement>(&format!("#node-{}", id.0)) {
+        if let Some(button) = find_node(lane, id) {
             button.click();
         }
     };
@@ -109,9 +111,13 @@ fn parked_tile(Parked { area, name, is_missing, .. }: &Parked, row: Rect) -> Htm
     }
 }
 
-/// Moves the focus to a node.
-pub(super) fn focus_node(node: NodeId) {
-    dom::focus(dom::find(&format!("#node-{}", node.0)));
+fn element_id(lane: Lane, node: NodeId) -> String {
+    lane.element_id(&format!("node-{}", node.0))
+}
+
+/// Returns the button of a node.
+pub(super) fn find_node(lane: Lane, node: NodeId) -> Option<HtmlElement> {
+    dom::find(&format!("#{}", element_id(lane, node)))
 }
 
 /// Clicks a tile or a segment of stripes in the log of `row`. `number` counts from the newest one, and wraps around.
@@ -130,6 +136,7 @@ pub(super) fn Row(props: &RowProps) -> Html {
     let element = use_row_area(props.area, props.disc);
     let slide = use_slide(&element, &props.sides, props.disc);
     let described_count = use_mut_ref(|| 0);
+    let lane = use_lane();
     let RowProps { node, name, tool, node_count, .. } = props;
     let id = node.id;
     let tool = *tool;
@@ -158,7 +165,7 @@ pub(super) fn Row(props: &RowProps) -> Html {
             };
             event.prevent_default();
             set_tab_stop.set(NodeId(next as u8));
-            focus_node(NodeId(next as u8));
+            dom::focus(find_node(lane, NodeId(next as u8)));
         }
     };
     let label = match &props.twin_description {
@@ -178,9 +185,9 @@ pub(super) fn Row(props: &RowProps) -> Html {
     let tooltip = node.reaches.map(words::reaches);
     html! {
         <li {class} ref={element}>
-            <button type="button" class="node" id={format!("node-{}", id.0)} aria-label={label} title={tooltip}
+            <button type="button" class="node" id={element_id(lane, id)} aria-label={label} title={tooltip}
                 tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-haspopup="dialog" aria-expanded={props.has_menu.to_string()}
-                aria-describedby={props.is_tab_stop.then_some("arrow-keys")}
+                aria-describedby={props.is_tab_stop.then(|| lane.element_id("arrow-keys"))}
                 {onclick} {onkeydown}>{ id.to_string() }</button>
             <span class="role" aria-hidden="true" data-name={id.to_string()}>{ for props.role.iter().map(role_line) }</span>
             { props.inbox.clone() }

@@ -24,6 +24,9 @@ use std::rc::Rc;
 
 /// Opens a dialog with suggested questions about the current event, or shows why a lesson cannot use this run.
 pub(crate) fn ask_here(cx: &AppContext) {
+    if Playback::of(cx).query(|player| player.side_by_side().is_some()) {
+        return show_error(cx, consensus_presentation::lanes::words::NO_QUESTION);
+    }
     if let Some(planning) = plan_run(cx, |player| Offer::at(player.session(), player.shown())) {
         return defer(cx, planning, ask_here);
     }
@@ -57,7 +60,10 @@ pub(crate) fn add_slide(cx: &AppContext) {
         return defer(cx, planning, add_slide);
     }
     Playback::of(cx).pause();
-    let slide = Playback::of(cx).read(slide::new);
+    let slide = Playback::of(cx).query(|player| match player.side_by_side() {
+        Some(_) => slide::of_lanes(player),
+        None => slide::new(player.session(), player.shown()),
+    });
     report_error(cx, slide.map(|slide| add_part(cx, Kind::Slides, drafts::latest(Kind::Slides), slide)));
 }
 

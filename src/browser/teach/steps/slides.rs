@@ -72,6 +72,7 @@ pub(super) fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) 
             html! { <button type="button" class="tool" {onclick}>{ words::GIVE_CAPTION }</button> }
         }
         Err(error) => html! { <p class="alarm">{ error.to_string() }</p> },
+        Ok(outline) if outline.beginnings.is_empty() => html! {},
         Ok(outline) => html! {
             <>
                 { range_menus(outline, entry, &replace) }

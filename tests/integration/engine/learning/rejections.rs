@@ -104,7 +104,7 @@ fn a_lesson_with_a_mistake_names_its_field() {
     );
     assert_rejected(
         question_with("tasks", json!([])),
-        "steps[0].tasks: unknown field; this step has text, scenario, opens_at_ms, topics, ask, answer, until, right, reveal",
+        "steps[0].tasks: unknown field; this step has text, scenario, opens_at_ms, topics, ask, answer, until, right, reveal, lanes",
     );
     assert_rejected(
         question_with("right", json!({ "leader": "answers" })),

@@ -5,7 +5,6 @@
 //! `FIRST_VISITOR` sets the first seed.
 
 pub(crate) mod agreement;
-mod compare;
 mod details;
 mod diagrams;
 mod future;

@@ -12,6 +12,7 @@ use consensus_engine::learning::deck::{Narration, Run};
 use consensus_engine::learning::{Deck, DeckEntry};
 use consensus_engine::session::Session;
 use consensus_narration::beats::{self, Beat, Story};
+use consensus_presentation::lanes;
 use consensus_presentation::player::Player;
 use consensus_presentation::view::ViewOptions;
 use consensus_simulation::scenario::{Recording, RecordingError, Scheduler, link};
@@ -94,7 +95,12 @@ pub struct Outline {
 impl Outline {
     /// Computes the outline by replaying the slide's run. Fails if the slide has no valid link to a run.
     pub fn of(slide: &Value) -> Result<Outline, SlideError> {
-        let session = Session::open(recording(slide)?)?;
+        let recording = recording(slide)?;
+        // Lanes have one stop, at their outcome.
+        if recording.side_by_side.is_some() {
+            return Ok(Outline { beginning: 0, beginnings: Vec::new(), beats: Vec::new() });
+        }
+        let session = Session::open(recording)?;
         let last_stop = SlideFile::read(slide).stops.last().map(StopFile::read);
         let beats = Outline::later_beats(&session, last_stop);
         let mut beginnings = Outline::beginnings_up_to_cursor(&session);
@@ -218,6 +224,11 @@ fn at_cursor(session: &Session, shown_us: u64, max_stops: usize) -> Result<Value
 /// displays.
 pub fn new(session: &Session, shown_us: u64) -> Result<Value, SlideError> {
     at_cursor(session, shown_us, MAX_INITIAL_STOPS)
+}
+
+/// Creates a slide with the lanes of `player`, from the displayed time on.
+pub fn of_lanes(player: &Player) -> Result<Value, SlideError> {
+    Ok(json!({ "caption": lanes::words::TITLE, "link": link::try_encode(&player.recording())?, "stops": [] }))
 }
 
 /// Returns a deck with one slide.

@@ -10,6 +10,7 @@ use crate::learning::{
 };
 use consensus_simulation::scenario::fields::{FieldError, Object, list};
 use consensus_simulation::scenario::json::{Path, unsigned};
+use consensus_simulation::scenario::side_by_side::SideBySide;
 use consensus_simulation::scenario::{Scenario, condition, parse};
 use serde_json::Value;
 
@@ -17,7 +18,7 @@ const FIELDS: &[&str] = &["$schema", "version", "id", "title", "summary", "minut
 
 /// The fields that every step can have. Each kind of step adds one of the three lists below.
 const STEP_FIELDS: &[&str] = &["text", "scenario", "opens_at_ms", "topics"];
-const QUESTION_FIELDS: &[&str] = &["ask", "answer", "until", "right", "reveal"];
+const QUESTION_FIELDS: &[&str] = &["ask", "answer", "until", "right", "reveal", "lanes"];
 const TASK_FIELDS: &[&str] = &["tasks", "solution", "after", "hints", "withhold_solution", "dead_ends"];
 const CHALLENGE_FIELDS: &[&str] = &["challenges", "practice"];
 
@@ -162,7 +163,15 @@ fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Resu
         Some(_) => Some(read_array(&object, "topics", "an array of topics", read_topic)?),
     };
     let practice = read_optional_array(&object, "practice", "an array of kinds of question", read_practice)?;
-    Ok(LessonStep { text, scenario: own_scenario, opens_at_us, exercise, help, practice, topics })
+    let lanes = match object.get("lanes") {
+        None => None,
+        Some(json) => Some(SideBySide::read_lanes(json, &object.path_of("lanes"), require_scenario()?)?),
+    };
+    let has_choices = matches!(&exercise, Exercise::Question(Question { answers: Answers::Choices(_), .. }));
+    if lanes.is_some() && !has_choices {
+        return Err(object.expected("answer", "an array of choices, because the step has lanes").into());
+    }
+    Ok(LessonStep { text, scenario: own_scenario, lanes, opens_at_us, exercise, help, practice, topics })
 }
 
 fn read_tasks(step: &Object<'_>, scenario: &Scenario) -> Result<Exercise, DocumentError> {

@@ -10,6 +10,7 @@ pub use message::message_choices;
 use crate::player::Player;
 use consensus_narration::details::Details;
 use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::side_by_side::SharedAction;
 use consensus_simulation::scenario::{Action, Count, Pattern, Verb};
 use consensus_simulation::simulation::World;
 use consensus_views::labels::act::SETTLE;
@@ -84,6 +85,10 @@ impl Menu {
     /// Returns the menu of a target, or `None` if the run does not have it. `task_verbs` are the kinds of action that
     /// solve a lesson's tasks, which a node offers at once.
     pub fn of(player: &Player, target: Target, task_verbs: &[&str]) -> Option<Menu> {
+        if let Some(lane) = player.active_lane() {
+            // A lesson judges the source run, which an action in the lanes would not change.
+            return if player.is_asked_about() { None } else { Menu::of_lane(player.lane(lane)?, target) };
+        }
         let exists = |node: NodeId| node.0 < player.session().scenario().nodes;
         let mut menu = match target {
             Target::Node(id) if exists(id) => node::menu(player, id, task_verbs),
@@ -95,6 +100,18 @@ impl Menu {
         };
         menu.choices.retain(|choice| choice.is_possible(player));
         Some(menu)
+    }
+
+    /// Returns the menu with the choices that apply to every lane.
+    fn of_lane(lane: &Player, target: Target) -> Option<Menu> {
+        let is_shared = |action: &Action| matches!(action, Action::Step(verb) if SharedAction::allows(verb));
+        let mut menu = Menu { recipient: None, ..Menu::of(lane, target, &[])? };
+        menu.choices.retain(|choice| match &choice.effect {
+            Effect::Act(actions) => actions.iter().all(is_shared),
+            Effect::Open(target) => !matches!(target, Target::Message(_)),
+            Effect::Inspect(_) => false,
+        });
+        (!menu.choices.is_empty()).then_some(menu)
     }
 
     fn new(title: impl Into<String>, choices: Vec<Choice>) -> Menu {

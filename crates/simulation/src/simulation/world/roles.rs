@@ -33,10 +33,11 @@ impl World {
         }
     }
 
-    /// Returns the node that leads the highest epoch. Unlike the role `"leader"`, this counts the second twin of a
-    /// Byzantine node too.
-    pub(super) fn acting_leader(&self) -> Option<NodeId> {
-        let named = self.node_named(LEADER, NodeState::Up).ok();
+    /// Returns the node that leads the highest epoch. Unlike the role `"leader"`, this counts a sequencer and the second
+    /// twin of a Byzantine node too.
+    pub fn acting_leader(&self) -> Option<NodeId> {
+        let sequencer = self.needed_node().filter(|node| self.up().contains(*node));
+        let named = self.node_named(LEADER, NodeState::Up).ok().or(sequencer);
         let twins = self.byzantine_nodes().intersection(self.up()).iter().filter_map(|node| {
             let (twin, _) = self.cluster.second_summary(node)?;
             twin.leads.then_some((Some(twin.epoch), node))
@@ -69,6 +70,12 @@ impl World {
     /// Returns how the faults that [follow their roles](World::follow_roles) have deviated so far, with their times.
     pub(crate) fn deviations(&self) -> &[(u64, Deviation)] {
         self.script.binder.as_ref().map_or(&[], |binder| &binder.deviations)
+    }
+
+    /// Returns a step and the present leader with the ids that the script has for their nodes.
+    pub(crate) fn unbind(&self, verb: &Verb) -> (Verb, Option<NodeId>) {
+        let leader = self.acting_leader();
+        self.script.binder.as_ref().map_or((verb.clone(), leader), |binder| binder.unbind(verb, leader))
     }
 
     pub(super) fn bind_next_step(&mut self) {

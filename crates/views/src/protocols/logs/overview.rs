@@ -119,6 +119,44 @@ pub struct Overview {
     pub conflict: Option<u64>,
     /// The deliveries that show which order a broadcast does not keep.
     pub counterexample: Option<Counterexample>,
+    /// The number of entries that fill the width, if the logs share their scale with those of other runs.
+    pub shared_length: Option<u64>,
+}
+
+/// A number of entries that are as wide as a number of commands. No-ops and repeated commands then add no length.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Density {
+    entries: u64,
+    commands: u64,
+}
+
+impl Density {
+    pub const PLAIN: Density = Density { entries: 1, commands: 1 };
+
+    /// Returns the density of a log that has committed this much. No-ops alone are half as wide as one command.
+    pub fn of(entries: u64, commands: u64) -> Density {
+        if commands == 0 {
+            Density { entries: (2 * entries).max(1), commands: 1 }
+        } else {
+            Density { entries, commands }
+        }
+    }
+
+    /// Returns the number of commands that are as wide as these `entries`.
+    pub fn in_commands(self, entries: u64) -> u64 {
+        (entries * self.commands).div_ceil(self.entries.max(1))
+    }
+}
+
+/// The scale that the logs of several runs share.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SharedScale {
+    /// The length of the longest log, in commands.
+    pub longest: u64,
+    /// How densely the entries of this log are drawn.
+    pub density: Density,
+    /// Whether each entry is a tile. Otherwise, none is.
+    pub has_tiles: bool,
 }
 
 impl Overview {
@@ -150,6 +188,20 @@ impl Overview {
         segments.extend(uncommitted.iter().map(|gap| Segment { is_band, ..*gap }));
         let reserved_stripes = if band_end > 0 { max_stripes } else { reserved_length(older_end).min(max_stripes) };
         Overview { segments, reserved_stripes, committed, ..Overview::default() }
+    }
+
+    /// Works like [`Overview::around`] for logs on a shared scale.
+    pub(super) fn to_scale(scale: SharedScale, last: u64, committed: u64, capacity: u64) -> Overview {
+        let shared_length =
+            (reserved_length(scale.longest) * scale.density.entries).div_ceil(scale.density.commands).max(1);
+        let is_band = shared_length > capacity * MAX_STRIPES_PER_COLUMN;
+        let whole_log = (last > 0 && !scale.has_tiles).then_some(Segment { first: 1, last, is_band });
+        Overview {
+            segments: Vec::from_iter(whole_log),
+            committed,
+            shared_length: Some(shared_length),
+            ..Overview::default()
+        }
     }
 
     /// Returns the log of twin 0 or 1 of a node. An honest node has only twin 0.

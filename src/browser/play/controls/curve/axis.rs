@@ -18,7 +18,7 @@ const TARGET_MARGIN: f64 = 8.0;
 
 /// Maps times to x coordinates.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) struct Axis {
+pub(crate) struct Axis {
     /// The time at the right end, in µs.
     pub span: u64,
     pub width: f64,
@@ -26,7 +26,7 @@ pub(super) struct Axis {
 }
 
 impl Axis {
-    pub(super) fn x(self, time_us: u64) -> f64 {
+    pub(crate) fn x(self, time_us: u64) -> f64 {
         time_us as f64 / self.span as f64 * self.width
     }
 
@@ -35,13 +35,19 @@ impl Axis {
     }
 
     /// Returns the left edge of a label that is centred on a time, as far as it then stays within the plot.
-    fn centred(self, time_us: u64, label: &str) -> f64 {
+    pub(crate) fn centred(self, time_us: u64, label: &str) -> f64 {
         let label_width = self.text_width(label);
         (self.x(time_us) - label_width / 2.0).min(self.width - label_width).floor().max(0.0)
     }
 
+    pub(crate) fn tick_label(time_us: u64) -> String {
+        let seconds = format!("{}.{:02}", time_us / 1_000_000, time_us / 10_000 % 100);
+        let unit = if time_us == 0 { "" } else { " s" };
+        format!("{}{unit}", seconds.trim_end_matches('0').trim_end_matches('.'))
+    }
+
     /// Returns the times of the scale's ticks, in steps of 1, 2 or 5 times a power of ten.
-    fn ticks(self) -> impl Iterator<Item = u64> {
+    pub(crate) fn ticks(self) -> impl Iterator<Item = u64> {
         let mut steps = (4..15).flat_map(|power| [1, 2, 5].map(|factor| factor * 10_u64.pow(power)));
         let step = steps.find(|step| self.x(*step) >= (TICK_SPACING * self.char_width).max(self.width / 10.0));
         let step = step.unwrap_or(self.span);
@@ -157,9 +163,7 @@ pub(super) fn Annotations(props: &AnnotationsProps) -> Html {
 
     let last_tick = axis.ticks().last();
     for (index, time) in axis.ticks().enumerate() {
-        let seconds = format!("{}.{:02}", time / 1_000_000, time / 10_000 % 100);
-        let unit = if index == 0 { "" } else { " s" };
-        let text = format!("{}{unit}", seconds.trim_end_matches('0').trim_end_matches('.'));
+        let text = Axis::tick_label(time);
         elements.push(html! { <path class="tick" d={format!("M{:.1} {AXIS_Y}v6", axis.x(time))} /> });
         if index == 0 || Some(time) == last_tick {
             elements.extend(labels.try_add(axis.centred(time, &text), &text, Some("scale")));

@@ -1,4 +1,5 @@
-//! The panels in which the user picks a protocol, a cluster size or a network model. Each choice starts a new run.
+//! The panels in which the user picks a protocol, a cluster size or a network model. Each choice starts a new run,
+//! or changes the lanes.
 
 use crate::browser::navigation::actions::{close_overlay, notify, open_overlay};
 use crate::browser::navigation::router::navigate;
@@ -6,18 +7,20 @@ use crate::browser::navigation::state::{Overlay, ScreenState};
 use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom::{self, use_first_focus};
 use crate::browser::play::actions::changes::start_changed;
+use crate::browser::play::actions::lanes::{choose, compare};
 use crate::browser::play::actions::run::send_command;
 use crate::browser::play::actions::screens::start_or_report;
 use crate::browser::play::controls::network;
 use crate::browser::play::playback::Playback;
+use crate::browser::play::run::{Run, use_run};
 use crate::browser::widgets::glossary::Terms;
 use crate::route::{Destination, Page};
 use consensus_narration::command::input;
+use consensus_presentation::lanes::{self, Comparison, SetupChoice};
 use consensus_presentation::map;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Model, Scenario};
-use consensus_simulation::simulation::World;
 use consensus_views::labels::dialog;
 use consensus_views::network::NetworkStatus;
 use consensus_views::protocols;
@@ -43,6 +46,7 @@ pub(super) struct PanelProps {
 #[component]
 pub(super) fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -> Html {
     let cx = use_app_context();
+    let run = use_run();
     let node = use_node_ref();
     use_first_focus(&node);
     let onkeydown = cx.handler(|cx, event: KeyboardEvent| {
@@ -61,7 +65,9 @@ pub(super) fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -
                         { map::words::OPEN }
                     </button>
                 }
-                <button type="button" class="link" id="settings" onclick={settings}>{ words::MORE }</button>
+                if !run.has_lanes() {
+                    <button type="button" class="link" id="settings" onclick={settings}>{ words::MORE }</button>
+                }
                 <button type="button" class="icon" aria-label={dialog::CLOSE} onclick={cx.on(close_overlay)}>
                     { "×" }
                 </button>
@@ -71,28 +77,35 @@ pub(super) fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -
     }
 }
 
-/// Renders an option that applies `change` to the scenario and starts a new run.
-fn card(
-    cx: &AppContext,
-    id: String,
-    chosen: bool,
-    change: impl Fn(&Scenario) -> Scenario + Clone + 'static,
-    content: Html,
-) -> Html {
-    let cx = cx.clone();
-    let onclick = move |_| start_changed(&cx, change.clone());
+fn card(cx: &AppContext, run: &Run, id: String, choice: SetupChoice, content: Html) -> Html {
+    let is_chosen = choice.holds(&run.scenario, run.side_by_side());
     html! {
-        <button type="button" class="card" {id} aria-pressed={chosen.to_string()} {onclick}>{ content }</button>
+        <button type="button" class="card" {id} aria-pressed={is_chosen.to_string()} onclick={cx.on_with(choice, choose)}>
+            { content }
+        </button>
     }
 }
 
-pub(super) fn protocol_panel(cx: &AppContext, scenario: &Scenario) -> Html {
+/// Renders the buttons that show runs side by side.
+pub(crate) fn comparisons(cx: &AppContext, offered: &[Comparison]) -> Html {
+    html! {
+        <p class="comparisons">
+            <b>{ lanes::words::TITLE }</b>
+            for &comparison in offered {
+                <button type="button" class="tool" id={format!("lanes-{}", comparison.id())}
+                    onclick={cx.on_with(comparison, compare)}>{ lanes::words::comparison(comparison) }</button>
+            }
+        </p>
+    }
+}
+
+pub(super) fn protocol_panel(cx: &AppContext, run: &Run) -> Html {
+    let scenario = &run.scenario;
     let protocol = |info: &'static AnyProtocol| {
-        let change_scenario = move |scenario: &Scenario| setup::chosen_run(scenario, info);
         let content = html! {
             <><b translate="no">{ info.title }</b><span>{ info.about }{ " " }{ protocols::view(info).in_practice }</span></>
         };
-        card(cx, format!("protocol-{}", info.id), info.id == scenario.protocol.id, change_scenario, content)
+        card(cx, run, format!("protocol-{}", info.id), SetupChoice::Protocol(info), content)
     };
     let group = |title: &str, members: Vec<&'static AnyProtocol>| {
         html! {
@@ -110,6 +123,7 @@ pub(super) fn protocol_panel(cx: &AppContext, scenario: &Scenario) -> Html {
         .map(|family| group(family.title(), family.protocols().filter(|protocol| !is_featured(protocol)).collect()));
     html! {
         <Panel key="protocols" title={words::PROTOCOLS} links_to_map=true>
+            { comparisons(cx, &[Comparison::Logs, Comparison::Orders, Comparison::Rule]) }
             <div class="families">{ for featured }</div>
             <details id="other-protocols" open={!is_featured(scenario.protocol)}>
                 <summary>{ words::OTHER_PROTOCOLS }</summary>
@@ -140,26 +154,27 @@ fn workbench_destination(cx: &AppContext) -> Destination {
     }
 }
 
-pub(super) fn size_panel(cx: &AppContext, world: &World) -> Html {
-    let scenario: &Scenario = world.scenario();
+pub(super) fn size_panel(cx: &AppContext, run: &Run) -> Html {
+    let scenario: &Scenario = run.lane(0).unwrap_or(run).session().scenario();
     let size_card = |nodes: u8| {
-        let change_scenario = move |scenario: &Scenario| setup::resized(scenario, nodes);
         let content = html! { <><b>{ nodes }</b><span>{ words::survived_crashes(scenario, nodes) }</span></> };
-        card(cx, format!("nodes-{nodes}"), nodes == scenario.nodes, change_scenario, content)
+        card(cx, run, format!("nodes-{nodes}"), SetupChoice::Nodes(nodes), content)
     };
     let reseed = cx
         .on_with(scenario.clone(), |cx, current| start_or_report(cx, Scenario { seed: dom::random_seed(), ..current }));
     html! {
         <Panel key="nodes" title={words::NODES}>
             <div class="cards numbers">{ for CLUSTER_SIZES.map(size_card) }</div>
-            <p class="foot">
-                if let Some(command) = input::addition(world) {
-                    <button type="button" class="link" id="add-node" onclick={cx.on_with(command, add_node)}>
-                        { words::ADD_NODE }
-                    </button>
-                }
-                <button type="button" class="link" id="another" onclick={reseed}>{ words::AGAIN }</button>
-            </p>
+            if !run.has_lanes() {
+                <p class="foot">
+                    if let Some(command) = input::addition(run.world()) {
+                        <button type="button" class="link" id="add-node" onclick={cx.on_with(command, add_node)}>
+                            { words::ADD_NODE }
+                        </button>
+                    }
+                    <button type="button" class="link" id="another" onclick={reseed}>{ words::AGAIN }</button>
+                </p>
+            }
         </Panel>
     }
 }
@@ -177,10 +192,9 @@ fn add_node(cx: &AppContext, command: String) {
     }
 }
 
-pub(super) fn model_panel(cx: &AppContext, scenario: &Scenario, status: Option<&NetworkStatus>) -> Html {
+pub(super) fn model_panel(cx: &AppContext, run: &Run, status: Option<&NetworkStatus>) -> Html {
     let model_card = |model: Model| {
         let [summary, promises @ ..] = words::promises(model);
-        let change_scenario = move |scenario: &Scenario| setup::with_model(scenario, model);
         let line =
             |(name, text): (&'static str, &'static str)| html! { <span class="promise"><i>{ name }</i>{ text }</span> };
         let content = html! {
@@ -191,12 +205,13 @@ pub(super) fn model_panel(cx: &AppContext, scenario: &Scenario, status: Option<&
                 { for words::PROMISE_NAMES.into_iter().zip(promises).map(line) }
             </>
         };
-        card(cx, format!("network-{}", model as u8), model == scenario.network.model, change_scenario, content)
+        card(cx, run, format!("network-{}", model as u8), SetupChoice::Model(model), content)
     };
     let descriptions =
         setup::MODELS.map(|model| format!("{} {}", words::model(model), words::promises(model).join(" ")));
     html! {
         <Panel key="models" title={words::MODELS} links_to_map=true>
+            { comparisons(cx, &[Comparison::Networks, Comparison::Slow]) }
             <div class="cards three">{ for setup::MODELS.map(model_card) }</div>
             <Terms text={descriptions.join(" ")} />
             <p class="soft foot">{ words::DOTS }</p>

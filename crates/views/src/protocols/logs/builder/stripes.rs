@@ -4,7 +4,7 @@ use super::LogsBuilder;
 use crate::colour;
 use crate::protocols::broadcast::orders::joins_to_next_row;
 use crate::protocols::logs::Cell;
-use crate::protocols::logs::overview::{CommitPoint, Fill, LogOverview, Overview, Segment, Stripe};
+use crate::protocols::logs::overview::{CommitPoint, Fill, LogOverview, Overview, Segment, SharedScale, Stripe};
 use crate::state::cluster::Side;
 use crate::state::entry_status::EntryStatus;
 use crate::state::node_log::NodeLog;
@@ -47,6 +47,18 @@ impl LogsBuilder<'_> {
     /// Describes all entries outside `columns`. `capacity` is the number of columns that tiles and stripes share.
     pub fn overview(&self, columns: &[u64], capacity: u64) -> Overview {
         let outline = Overview::around(columns, self.last_index(), self.cluster_logs.committed, capacity);
+        self.fill(outline, columns, capacity)
+    }
+
+    /// Returns the columns and the overview on a scale that the logs of other runs share.
+    pub fn to_scale(&self, scale: SharedScale, capacity: u64) -> (Vec<u64>, Overview) {
+        let columns = if scale.has_tiles { Vec::from_iter(1..=self.last_index()) } else { Vec::new() };
+        let outline = Overview::to_scale(scale, self.last_index(), self.cluster_logs.committed, capacity);
+        let overview = self.fill(outline, &columns, capacity);
+        (columns, overview)
+    }
+
+    fn fill(&self, outline: Overview, columns: &[u64], capacity: u64) -> Overview {
         let striped = outline.segments.iter().flat_map(|segment| segment.first..=segment.last);
         let mut described: Vec<u64> = striped.rev().take((capacity as usize).saturating_sub(columns.len())).collect();
         described.reverse();

@@ -1,5 +1,4 @@
-//! Carries a Byzantine leader over to the other runs of a comparison. A different node may lead in each run, so the
-//! fault has to move to that node.
+//! Carries a Byzantine leader over to another run. A different node may lead there, so the fault has to move to it.
 //!
 //! The engine calls Byzantine nodes *liars*. Each runs two copies of the protocol (*twins*), and every honest node
 //! hears only one of them. The setting `SECOND_FACE` lists the nodes that hear the second twin.
@@ -16,7 +15,7 @@ use consensus_views::setup;
 const US_PER_MS: u64 = 1000;
 
 /// Returns the scenario's Byzantine nodes and their start time, or `None` if all nodes are honest.
-pub(super) fn of(scenario: &Scenario) -> Option<ByzantineConfig> {
+fn of(scenario: &Scenario) -> Option<ByzantineConfig> {
     ByzantineConfig::read(&scenario.setup()).ok().filter(|byzantine| !byzantine.nodes.is_empty())
 }
 

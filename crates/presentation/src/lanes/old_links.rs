@@ -1,19 +1,22 @@
-//! The faults that the user can choose for a comparison, which runs several protocols, networks or variants under the
-//! same fault.
+//! Opens the links with `&compare=` and `&fault=` as lanes.
 
-use super::{Kind, byzantine, faults};
+use super::comparison::{Comparison, has_faults};
 use consensus_engine::session::Session;
+use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeId, SettingsError};
+use consensus_simulation::scenario::side_by_side::{LANES, LaneSetup, SideBySide};
 use consensus_simulation::scenario::{LEADER, Model, Recording, Scenario, Verb};
+use consensus_views::setup::Family;
 use consensus_views::setup::byzantine::NoLeaderError;
 use consensus_views::setup::{self, OPENING_US};
+use consensus_views::state::origin::is_broken_variant;
 use thiserror::Error;
 
 /// The time at which the chosen fault begins. By then the cluster normally has a leader.
 const FAULT_START_US: u64 = OPENING_US + 50_000;
 const PARTITION_DURATION_US: u64 = 2_000_000;
 
-/// The fault that is injected into every run of a comparison.
+/// The value of `&fault=`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultChoice {
     /// The faults of the user's own run.
@@ -31,9 +34,13 @@ pub enum FaultChoice {
     None,
 }
 
-/// Why a [`FaultChoice`] cannot be applied to a run.
+/// Why the comparison of a link cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-pub enum FaultChoiceError {
+pub enum OldLinkError {
+    #[error(
+        "Only a built-in log or broadcast with random delivery can be shown side by side. Choose Raft, for instance."
+    )]
+    Unsupported,
     /// The protocol rejects the run's settings.
     #[error(transparent)]
     Settings(#[from] SettingsError),
@@ -64,28 +71,22 @@ impl FaultChoice {
         Self::ALL.into_iter().find(|choice| choice.id() == id)
     }
 
-    /// Returns the choices that apply to a run, with the default first.
-    pub fn offered(recording: &Recording, kind: Kind) -> Vec<FaultChoice> {
+    /// Returns whether this fault applies to a run.
+    fn suits(self, recording: &Recording, comparison: Comparison) -> bool {
         let scenario = &recording.scenario;
-        let is_offered = |choice: &FaultChoice| match choice {
-            Self::Own => has_faults(recording) || kind == Kind::Rule,
+        match self {
+            Self::Own => has_faults(recording),
             Self::Partition => scenario.nodes >= 3,
             // This choice sets the network model, which a comparison of networks varies itself.
-            Self::Unstable => kind != Kind::Networks && scenario.nodes > 1,
+            Self::Unstable => comparison != Comparison::Networks && scenario.nodes > 1,
             Self::Adversary => scenario.nodes > 1,
             Self::Byzantine => setup::byzantine::are_possible(scenario),
             Self::Crash | Self::None => true,
-        };
-        let mut offered: Vec<_> = Self::ALL.into_iter().filter(is_offered).collect();
-        // Networks already differ by their late messages, so make `None` the default by moving it to the front.
-        if kind == Kind::Networks && offered[0] != Self::Own {
-            offered.rotate_right(1);
         }
-        offered
     }
 
     /// Replaces the faults of `recording` with this fault.
-    pub fn applied_to(self, recording: Recording) -> Result<Recording, FaultChoiceError> {
+    fn applied_to(self, recording: Recording) -> Result<Recording, OldLinkError> {
         let original = &recording.scenario;
         let model = match self {
             Self::Own => return Ok(recording),
@@ -127,14 +128,55 @@ impl FaultChoice {
     }
 }
 
-/// Returns whether a comparison of a run would show a fault.
-fn has_faults(recording: &Recording) -> bool {
-    let scenario = &recording.scenario;
-    !recording.interventions.is_empty()
-        || scenario.network.loss_ppm > 0
-        || scenario.network.duplication_ppm > 0
-        || faults::changed_delays(scenario).next().is_some()
-        || !faults::of_script(scenario).is_empty()
-        || !faults::of_network(scenario, super::NEVER).is_empty()
-        || byzantine::of(scenario).is_some()
+/// Returns the lanes that such a link stands for, and the protocols that it has had besides theirs.
+pub fn open_old_link(
+    recording: Recording,
+    comparison: Comparison,
+    fault: Option<FaultChoice>,
+) -> Result<(Recording, Vec<&'static AnyProtocol>), OldLinkError> {
+    let lacks_rule = comparison == Comparison::Rule && !is_broken_variant(&recording.scenario);
+    if !SideBySide::supports(&recording.scenario) {
+        return Err(OldLinkError::Unsupported);
+    }
+    if lacks_rule {
+        return Ok((comparison.example(recording.scenario.protocol), Vec::new()));
+    }
+    // Networks already differ by their late messages.
+    let default = if comparison == Comparison::Networks { FaultChoice::None } else { FaultChoice::Crash };
+    let fault = fault.into_iter().chain([FaultChoice::Own]).find(|fault| fault.suits(&recording, comparison));
+    let mut source = fault.unwrap_or(default).applied_to(recording)?;
+    let own = LaneSetup::of(&source.scenario);
+    if comparison == Comparison::Networks && !has_faults(&source) {
+        let late = setup::LateMessages::usual(&source.scenario);
+        setup::set_late_messages(&mut source.scenario, late);
+    }
+    let mut opened = comparison.of_own(source, own);
+    let mut others = Vec::new();
+    if let Some(side_by_side) = &mut opened.side_by_side
+        && comparison == Comparison::Logs
+    {
+        let mut protocols = protocols(&opened.scenario, &side_by_side.lanes);
+        others = protocols.split_off(protocols.len().min(*LANES.end()));
+        side_by_side.lanes = protocols.into_iter().map(|protocol| own.with_protocol(protocol)).collect();
+    }
+    Ok((opened, others))
+}
+
+/// Returns the protocols that `&compare=protocols` has run, the most relevant one first.
+fn protocols(scenario: &Scenario, logs: &[LaneSetup]) -> Vec<&'static AnyProtocol> {
+    let first_of = |family: Family| family.protocols().find(|protocol| protocol.needed_node(&[]).is_none());
+    let has_byzantine_nodes = scenario.setup().has_byzantine_nodes();
+    let has_adversary = scenario.script.iter().any(|step| step.verb == Verb::StartAdversary);
+    let candidates = [Some(scenario.protocol), if has_byzantine_nodes { first_of(Family::Byzantine) } else { None }]
+        .into_iter()
+        .chain(logs.iter().map(|lane| Some(lane.protocol)))
+        .chain([Family::Byzantine, Family::WithoutCrashes].map(first_of))
+        .chain([if has_adversary { first_of(Family::Coins) } else { None }]);
+    let mut protocols = Vec::new();
+    for protocol in candidates.flatten() {
+        if !protocols.contains(&protocol) && (protocol.allows_byzantine_nodes() || !has_byzantine_nodes) {
+            protocols.push(protocol);
+        }
+    }
+    protocols
 }
