@@ -31,7 +31,7 @@ pub const PAUSES: &str = "A node that would crash is only slow";
 pub(crate) const MISSED: &str = "Not as in the others: see the ◇.";
 pub const UNDO: &str = "Undo";
 pub const CRASH: &str = "Crash the leader";
-pub const RESTART: &str = "Restart";
+pub const RESTART: &str = "Restart nodes";
 pub const CUT_OFF: &str = "Cut off the leader";
 
 /// Returns the label of the button that opens a comparison.

@@ -14,8 +14,6 @@ const MIN_WIDTH: f64 = 100.0;
 const AXIS_Y: f64 = 45.0;
 const CURVE_TOP: f64 = 3.0;
 const LABELS_Y: f64 = 60.0;
-/// How far each curve lies below that of the lane before, so that equal curves do not hide each other.
-const CURVE_GAP: f64 = 2.5;
 const CHAR_WIDTH: f64 = 8.0;
 
 /// Returns the length of the time axis that all lanes share, µs.
@@ -38,12 +36,10 @@ pub(crate) fn Curves() -> Html {
     let now_us = run.view.clock.now;
     let axis = Axis { span: span(lanes), width, char_width: CHAR_WIDTH };
     let max_count = lanes.iter().map(|lane| lane.view.story.count).fold(1, u64::max);
-    let rise = AXIS_Y - CURVE_TOP - CURVE_GAP * lanes.len() as f64;
+    let y = |count: u64| AXIS_Y - (AXIS_Y - CURVE_TOP) * count as f64 / max_count as f64;
     let curve = |(index, lane): (usize, &LaneView)| {
-        let zero = AXIS_Y - CURVE_GAP * (lanes.len() - index) as f64;
-        let y = |count: u64| zero - rise * count as f64 / max_count as f64;
         // Straight segments keep the dashes legible. A curve stays level until shortly before the next commit.
-        let mut d = format!("M0 {zero}");
+        let mut d = format!("M0 {AXIS_Y}");
         let mut previous_x = 0.0;
         for &(at_us, count) in lane.view.story.steps.iter().take_while(|(at_us, _)| *at_us <= now_us) {
             let x = axis.x(at_us);
