@@ -1,7 +1,7 @@
 // Runs side by side. What the lanes contain is tested natively, in `tests/integration/presentation/lanes.rs`.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { actions, assertQuiet, button, drawn, eventually, headline, loaded, open, says, setUp } from "./lib.mjs";
+import { actions, assertQuiet, button, drawn, eventually, headline, loaded, open, press, says, setUp } from "./lib.mjs";
 import { recordCanvasTexts, textFaults } from "./text-faults.mjs";
 
 let stage;
@@ -66,8 +66,10 @@ test("each example fits a laptop and a phone, and the longer log has committed m
     for (const id of ["logs", "orders", "slow", "rule", "networks"]) {
       await page.goto(`${stage.host.url}?lanes=${id}`);
       await page.locator(".lanes").waitFor();
-      for (const ms of id === "networks" ? [2400, 4800, 4801] : [1400, 2400]) {
+      for (const ms of id === "networks" ? [2400, 4800] : [1400, 2400]) {
         await goTo(page, ms);
+        // A step beyond its end makes the timeline longer.
+        await press(page, ".");
         assert.deepEqual(await page.evaluate(textFaults, { smallest: 11, fixed: id !== "logs" }), [], `${id} at ${ms} ms`);
       }
     }

@@ -101,7 +101,7 @@ pub(crate) fn last_commit(world: &World) -> Option<String> {
 }
 
 pub(crate) fn violation(name: &str) -> String {
-    format!("{} is violated.", upper(&guarantee(name).to_string()))
+    format!("{} is violated.", upper(guarantee(name)))
 }
 
 /// Describes a fault or a repair that has happened.

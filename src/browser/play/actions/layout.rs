@@ -31,7 +31,7 @@ pub(crate) fn apply_layout(cx: &AppContext, requested: Layout) {
     let requested = match requested {
         Layout { pane, .. } if has_lanes && pane.compares() => Layout { pane, ..Layout::default() },
         Layout { dialog, .. } if has_lanes && dialog == Some(Dialog::Share) => Layout { dialog, ..Layout::default() },
-        _ if has_lanes && requested.comparison.is_some() => Layout::default(),
+        _ if has_lanes && (requested.comparison.is_some() || state.activity().is_some()) => Layout::default(),
         _ if has_lanes && (Layout { is_detailed: false, ..requested }) != Layout::default() => {
             report_error(cx, Playback::of(cx).change(|player| player.open_alone(0)));
             cx.update(|play: &mut PlayState| play.scenario = Playback::of(cx).scenario().into());
