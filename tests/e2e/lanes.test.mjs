@@ -48,7 +48,7 @@ test("a crash in one lane hits every leader, and Undo, Share, a lane's menu and 
   await other.goBack();
   await equals(() => hashes(other), shared);
   await other.evaluate(() => dispatchEvent(new Event("beforeprint")));
-  await other.locator(".printed svg").getByText("Zab, asynchronous", { exact: true }).waitFor({ state: "attached" });
+  await other.locator(".printed svg").getByText(/^Zab, asynchronous: \d+ committed$/).waitFor({ state: "attached" });
   [page, other].forEach(assertQuiet);
 });
 

@@ -53,7 +53,7 @@ fn wait(player: &mut Player, ms: u64) {
 /// Plays for `seconds` of real time, at the speed with which the lanes open.
 fn watch(player: &mut Player, seconds: u32) {
     player.play();
-    (0..=seconds * 25).for_each(|frame| _ = player.advance(f64::from(frame) * 40.0));
+    (0..=seconds * 25).for_each(|frame| player.advance(f64::from(frame) * 40.0));
     player.pause();
 }
 

@@ -173,6 +173,11 @@ impl Player {
         Some(setup.actions.iter().map(|action| action.at_us.saturating_sub(1)).fold(source.opens_at_us, u64::min))
     }
 
+    /// Sets the time at which a slide with lanes begins, µs.
+    pub fn begin_lanes_at(&mut self, at_us: u64) {
+        self.lanes.iter_mut().for_each(|lanes| lanes.begins_at_us = at_us);
+    }
+
     /// Goes back to the time at which the lanes open.
     pub fn rewind_lanes(&mut self) {
         if let Some(at_us) = self.before_first_fault_in_lanes() {

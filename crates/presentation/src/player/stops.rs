@@ -70,6 +70,7 @@ impl Player {
     /// Sets the beginning of the slide to the current event.
     pub fn begin_here(&mut self) {
         self.begin_at(self.session.world().events());
+        self.begin_lanes_at(self.shown());
     }
 
     /// Loads the caption and the stops of `slide`, if it has any. Call this just after opening the slide's run.

@@ -211,10 +211,11 @@ fn open_slide(cx: &AppContext, location: SlideLocation) -> Result<(), ActionErro
         // The page was reloaded partway through the slide. Opening the saved link replaces the player's run, so the
         // caption, the stops and the beginning must be set again.
         Entry::Link(link) if matches_current_scenario(cx, link) => {
-            let beginning = Playback::of(cx).query(Player::beginning);
+            let (beginning, beginning_us) = Playback::of(cx).query(|player| (player.beginning(), player.shown()));
             open_link(cx, link, screen)?;
             Playback::of(cx).change(|player| player.load_slide_narration(slide));
             Playback::of(cx).change(|player| player.resume_slide(beginning));
+            Playback::of(cx).change(|player| player.begin_lanes_at(beginning_us));
         }
         Entry::Beginning | Entry::Link(_) => {}
     }
