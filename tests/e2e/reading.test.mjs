@@ -50,7 +50,7 @@ test("a run rests outside the window, gives up its frame, comes back as it was, 
   const [left, { height }] = [await call(run, "load"), await run.boundingBox()];
   await leave(page);
   assert.equal((await run.boundingBox()).height, height);
-  frame = await visit(run);
+  await visit(run);
   assert.deepEqual(await call(run, "load"), left);
 
   await page.reload();

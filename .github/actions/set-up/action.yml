@@ -9,7 +9,7 @@ inputs:
     default: ""
   node:
     description: The version of Node.js.
-    default: "22"
+    default: "26"
 runs:
   using: composite
   steps:

@@ -63,9 +63,9 @@ pub(super) struct Message {
     pub entries: Option<u32>,
     /// The entries' terms, as pairs of a cumulative entry count and a term: the terms 4, 4, 5 give `[(2, 4), (3, 5)]`.
     /// Empty if the terms are unknown.
-    pub entry_terms: SmallVec<[(u32, i64); 1]>,
+    pub entry_terms: SmallVec<(u32, i64), 1>,
     /// A hash of each entry's command, if it has one. Empty if the terms are unknown.
-    pub commands: SmallVec<[Option<NonZeroU32>; 4]>,
+    pub commands: SmallVec<Option<NonZeroU32>, 4>,
 }
 
 impl Message {

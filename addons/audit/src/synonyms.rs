@@ -121,13 +121,13 @@ pub(super) fn of_entry_term(entry: &[Member<'_>]) -> Option<Synonym> {
 
 /// Splits a name into words, longest match first, and returns them sorted and without fillers. Returns `None` if a word
 /// is unknown.
-fn words(name: &str) -> Option<SmallVec<[Word; 8]>> {
+fn words(name: &str) -> Option<SmallVec<Word, 8>> {
     let is_name_byte = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte);
     if name.len() > MAX_NAME_LENGTH || !name.bytes().all(is_name_byte) {
         return None;
     }
     let normalized = normalize(name);
-    let mut words = SmallVec::<[Word; 8]>::new();
+    let mut words = SmallVec::<Word, 8>::new();
     let mut rest = &*normalized;
     while let Some(first) = rest.bytes().next() {
         let all = WORDS.iter().flat_map(|(word, spellings)| spellings.iter().map(move |spelling| (*word, *spelling)));

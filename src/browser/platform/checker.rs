@@ -379,7 +379,7 @@ fn send_reply(scope: &DedicatedWorkerGlobalScope, reply: &Reply) {
 }
 
 fn encode(message: &impl Serialize) -> JsValue {
-    postcard::to_allocvec(message).map_or(JsValue::UNDEFINED, |bytes| Uint8Array::from(&bytes[..]).into())
+    postcard::to_vec(message).map_or(JsValue::UNDEFINED, |bytes| Uint8Array::from(&bytes[..]).into())
 }
 
 fn decode<T: for<'a> Deserialize<'a>>(message: &JsValue) -> Option<T> {

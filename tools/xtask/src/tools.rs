@@ -16,11 +16,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// The newest version that conda-forge provides.
 const TRUNK_VERSION: &str = "0.21.14";
 /// The newest version that conda-forge provides.
 const WASM_PACK_VERSION: &str = "0.14.0";
-/// The last version that runs on Node 20.
-const LIGHTHOUSE_VERSION: &str = "12.8.2";
+const LIGHTHOUSE_VERSION: &str = "13.9.1";
 const GECKODRIVER_VERSION: &str = "0.37.1";
 /// The newest version that conda-forge provides.
 const CARGO_DENY_VERSION: &str = "0.19.0";
@@ -80,7 +80,7 @@ impl Tool {
         match self {
             Tool::RustComponents => "rustfmt and clippy".into(),
             Tool::WasmTarget => "the Rust target wasm32-unknown-unknown".into(),
-            Tool::Node => format!("Node.js {}.{} or newer with npm", node::MIN_VERSION.0, node::MIN_VERSION.1),
+            Tool::Node => format!("Node.js {} or newer with npm", node::MIN_VERSION),
             Tool::WasmBindgen => format!("wasm-bindgen {}", wasm_bindgen::version()),
             Tool::Trunk => format!("trunk {TRUNK_VERSION}"),
             Tool::WasmPack => format!("wasm-pack {WASM_PACK_VERSION}"),

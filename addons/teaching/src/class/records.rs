@@ -6,7 +6,7 @@ use consensus_simulation::scenario::link;
 use csv::{ReaderBuilder, StringRecord};
 
 /// The separators that tables use. Where two fit equally well the earlier one is taken: names often hold commas.
-const SEPARATORS: [u8; 4] = [b'\t', b';', b',', b'|'];
+const SEPARATORS: [u8; 4] = *b"\t;,|";
 
 /// The separator is chosen from this many bytes at the start of the text.
 const SAMPLE_BYTES: usize = 64 << 10;

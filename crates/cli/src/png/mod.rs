@@ -7,6 +7,6 @@ mod built_in;
 mod installed;
 
 #[cfg(feature = "png")]
-pub use built_in::render;
+pub(crate) use built_in::render;
 #[cfg(not(feature = "png"))]
 pub(crate) use installed::render;

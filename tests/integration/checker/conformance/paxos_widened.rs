@@ -4,14 +4,14 @@
 use crate::conformance::trace::{Checked, require};
 use consensus_checker::checker::{Model, ModelProperty, Steps};
 use consensus_protocols::fingerprint;
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 use test_support::paxos_tla::{ACCEPTORS, Action, Message, Paxos, Rule, VALUES, Variables, Vote};
 
 /// One instance of Paxos.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Instance {
     /// `maxBal` and the vote of each acceptor.
-    acceptors: SmallVec<[(u16, Vote); 3]>,
+    acceptors: SmallVec<(u16, Vote), 3>,
     /// `msgs`, in ascending order.
     messages: Vec<Message>,
 }
@@ -80,7 +80,10 @@ pub(super) enum Step {
 impl Instance {
     /// Creates the initial state.
     pub(super) fn new(acceptors: u8) -> Self {
-        Instance { acceptors: smallvec![(0, Vote::default()); acceptors.into()], messages: Vec::new() }
+        Instance {
+            acceptors: std::iter::repeat_n((0, Vote::default()), acceptors.into()).collect(),
+            messages: Vec::new(),
+        }
     }
 
     fn messages_from(&self, first: Message) -> impl Iterator<Item = Message> {

@@ -27,7 +27,7 @@ pub(super) struct History {
     /// By term: the number of times that a server has become its leader.
     elections: [u8; 8],
     /// The entries that some server has committed, each with the lowest term in which one did.
-    committed: SmallVec<[(Entry, u16); 2]>,
+    committed: SmallVec<(Entry, u16), 2>,
 }
 
 impl History {
@@ -57,7 +57,7 @@ impl History {
     /// `nextIndex` is one of those, because `AppendFrom` includes `AppendEntries`.
     fn reduced(&self) -> History {
         let servers = &self.state.servers;
-        let mut order: SmallVec<[usize; 3]> = (0..servers.len()).collect();
+        let mut order: SmallVec<usize, 3> = (0..servers.len()).collect();
         order.sort_by_key(|&id| (servers[id].term, servers[id].role, &servers[id].log, servers[id].commit));
         let renamed = |id: u8| order.iter().position(|old| *old == usize::from(id)).expect("a server") as u8;
         let mut reduced = self.clone();

@@ -3,7 +3,7 @@
 //! Terms are counted from 0 here, as in our runs; the specification counts them from 1. Its history variables and the
 //! field `mlog` serve only its proof, and are left out.
 
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 /// The maximum number of servers that a state can store.
 pub(super) const MAX_SERVERS: usize = 7;
@@ -45,7 +45,7 @@ pub(super) struct Server {
     pub term: u16,
     pub role: Role,
     pub voted_for: Option<u8>,
-    pub log: SmallVec<[Entry; 4]>,
+    pub log: SmallVec<Entry, 4>,
     pub commit: u16,
     /// `votesResponded` and `votesGranted`, with a bit for each server.
     pub responded: u8,
@@ -126,15 +126,15 @@ impl Action {
 /// All variables.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct State {
-    pub servers: SmallVec<[Server; 3]>,
+    pub servers: SmallVec<Server, 3>,
     /// The bag of messages, in ascending order.
-    pub messages: SmallVec<[Message; 3]>,
+    pub messages: SmallVec<Message, 3>,
 }
 
 impl State {
     /// Creates the initial state.
     pub(super) fn new(servers: u8) -> Self {
-        State { servers: smallvec![Server::default(); servers.into()], messages: SmallVec::new() }
+        State { servers: std::iter::repeat_n(Server::default(), servers.into()).collect(), messages: SmallVec::new() }
     }
 
     pub(super) fn server(&self, id: u8) -> &Server {

@@ -158,7 +158,9 @@ fn the_manual_names_labels_that_exist() {
     for name in named_paths("", guides).into_iter().chain(["../README.md".to_owned()]) {
         for line in document(&name).lines() {
             let parts: Vec<&str> = line.split("**").collect();
-            for pair in parts.chunks_exact(2).filter(|pair| !["", "- "].contains(&pair[0]) && !pair[1].ends_with('.')) {
+            for pair in
+                parts.as_chunks::<2>().0.iter().filter(|pair| !["", "- "].contains(&pair[0]) && !pair[1].ends_with('.'))
+            {
                 labels += 1;
                 // Each protocol has its own word for the leader.
                 let spellings = ["leader", "{word}", "{}"].map(|word| pair[1].replace("leader", word));

@@ -67,7 +67,7 @@ impl Strip {
 fn points(shape: Node<'_, '_>) -> Vec<Point> {
     let path = shape.attribute("d").unwrap_or_default();
     let numbers: Vec<f64> = path.split(['M', 'L', ' ', 'z']).filter_map(|number| number.parse().ok()).collect();
-    numbers.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect()
+    numbers.as_chunks::<2>().0.iter().map(|pair| (pair[0], pair[1])).collect()
 }
 
 /// Parses the strips. In the SVG, each ends with its node labels, and the legend follows the last one.

@@ -6,14 +6,14 @@ use anyhow::{Context, Result, bail};
 use std::env;
 use std::process::{Command, Stdio};
 
-/// The oldest version that runs the built page. Debian 12 has an older one.
-pub(super) const MIN_VERSION: (u32, u32) = (20, 16);
+/// The oldest major version that the project supports. Debian has an older one.
+pub(super) const MIN_VERSION: u32 = 26;
 /// The names of the Debian packages.
 pub(super) const PACKAGES: &[&str] = &["nodejs", "npm"];
 
 /// The version to install if the system's Node is unusable.
-const FALLBACK_NODE_VERSION: &str = "22.23.3";
-const FALLBACK_NPM_VERSION: &str = "10.9.11";
+const FALLBACK_NODE_VERSION: &str = "26.15.1";
+const FALLBACK_NPM_VERSION: &str = "12.2.3";
 
 /// Returns whether Node is recent, and npm runs under it.
 pub(super) fn is_usable() -> bool {
@@ -23,10 +23,9 @@ pub(super) fn is_usable() -> bool {
         && version_output("npm", "").is_some()
 }
 
-/// Parses the major and minor version from text such as `v20.16.0`.
-fn parse_version(printed: &str) -> Option<(u32, u32)> {
-    let mut numbers = printed.strip_prefix('v')?.split('.');
-    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
+/// Parses the major version from text such as `v26.1.0`.
+fn parse_version(printed: &str) -> Option<u32> {
+    printed.strip_prefix('v')?.split('.').next()?.parse().ok()
 }
 
 /// Installs Node and npm as system packages. If those are unusable on Linux, installs newer ones into the project's

@@ -11,7 +11,6 @@ use super::bounds::Channels;
 use super::state::{self, InFlight, State, add, subtract};
 use super::transition_cache::{NodeEvent, Transition, TransitionCache};
 use super::used_budget::UsedBudget;
-use smallvec::SmallVec;
 
 /// A step that is enabled in the state `before`.
 pub(crate) struct EnabledStep<'a> {
@@ -125,7 +124,7 @@ impl<'a> EnabledStep<'a> {
     /// Returns the messages in flight after the step.
     #[inline]
     fn in_flight(&self) -> InFlight {
-        let mut in_flight = InFlight::from_slice(&self.before.in_flight);
+        let mut in_flight = self.before.in_flight.clone();
         self.for_each_removed(|index, _| _ = in_flight.remove(index));
         for &envelope in &self.transition.envelopes {
             if self.adds_message(envelope) {
@@ -170,7 +169,7 @@ impl<'a> EnabledStep<'a> {
     /// Returns the state after the step, whose fingerprint is `print`.
     #[inline]
     pub(crate) fn build(&self, print: u64) -> State {
-        let mut members = SmallVec::from_slice(&self.before.members);
+        let mut members = self.before.members.clone();
         members[self.node] = self.transition.member;
         State { print, members, history: self.history, used: self.used, in_flight: self.in_flight() }
     }

@@ -146,7 +146,7 @@ fn intern_members(
     world: &World,
     states_and_disks: &[(Option<u32>, u32)],
     armed_timers: &[Vec<u8>],
-) -> SmallVec<[u32; 5]> {
+) -> SmallVec<u32, 5> {
     let node_count = cache.checked.nodes;
     let timeout_counts = if cache.lockstep { rounds_begun(world) } else { vec![0; node_count] };
     // The order in which timers must fire is not known any more. Overlapping ranges let them fire in any order.

@@ -17,7 +17,7 @@ pub struct State {
     /// The fingerprint that identifies the state: the smallest of [`State::prints`].
     pub print: u64,
     /// For each node, the id of its state, disk and timers.
-    pub(crate) members: SmallVec<[u32; 5]>,
+    pub(crate) members: SmallVec<u32, 5>,
     /// The id of the history variables, which the safety properties read.
     pub history: u32,
     /// The crashes and client requests so far, which count against the bounds.
@@ -27,11 +27,11 @@ pub struct State {
 }
 
 /// The ids of the messages in flight. Most lists fit inline, which avoids allocator contention between threads.
-pub type InFlight = SmallVec<[u32; 24]>;
+pub type InFlight = SmallVec<u32, 24>;
 
 impl State {
     /// Creates a state with no messages in flight. The caller must still compute its fingerprint.
-    pub fn new(members: SmallVec<[u32; 5]>, history: u32) -> State {
+    pub fn new(members: SmallVec<u32, 5>, history: u32) -> State {
         State { print: 0, members, history, used: UsedBudget::default(), in_flight: InFlight::new() }
     }
 

@@ -13,7 +13,7 @@ pub(crate) struct CausalPasts {
     /// The current vector clock of each node, as a matrix indexed by `node * nodes + sender`.
     node_clocks: Vec<u32>,
     /// The vector clock of each message, which counts the message itself.
-    message_clocks: PersistentVec<SmallVec<[u32; 5]>>,
+    message_clocks: PersistentVec<SmallVec<u32, 5>>,
 }
 
 impl CausalPasts {
@@ -32,7 +32,7 @@ impl CausalPasts {
         let row = message.sender.index() * self.nodes;
         let clock = &mut self.node_clocks[row..row + self.nodes];
         clock[message.sender.index()] = message.number;
-        self.message_clocks.push(SmallVec::from_slice(clock));
+        self.message_clocks.push(SmallVec::from(clock));
     }
 
     /// Records that `node` delivers `message`.

@@ -6,7 +6,7 @@
 use crate::properties::history::OtherDelivery;
 use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::NodeId;
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 /// A message and its rank among the deliveries of some node.
 #[derive(Clone, Copy, Debug, Default)]
@@ -24,7 +24,7 @@ pub(crate) struct DeliveryRanks {
     /// For each node, its delivery count when it last started. Deliveries up to this rank are ignored.
     counts_at_start: Vec<u32>,
     /// For each message, its rank at each node, or 0 if that node has never delivered it.
-    ranks: PersistentVec<SmallVec<[u32; 5]>>,
+    ranks: PersistentVec<SmallVec<u32, 5>>,
     /// A matrix: entry `a * nodes + b` is the message that `b` delivered last among those that both `a` and `b` have
     /// delivered, with its rank at `b`.
     last_common: Vec<RankedMessage>,
@@ -55,7 +55,7 @@ impl DeliveryRanks {
 
     /// Records the broadcast of the next message.
     pub(crate) fn broadcast(&mut self) {
-        self.ranks.push(smallvec![0; self.nodes]);
+        self.ranks.push(std::iter::repeat_n(0, self.nodes).collect());
     }
 
     /// Records that `node` delivers the message `id`. Assumes that the delivery respects total order.

@@ -109,8 +109,9 @@ fn named_values(entry: &str, notation: Notation) -> Vec<(String, Json)> {
         };
     }
     let (forms, _) = forms::split_collection(&entry[start..]).unwrap_or_default();
-    let field = |pair: &[&str]| (pair[0].trim_start_matches(':').to_owned(), edn::value(pair[1]).unwrap_or_default());
-    forms.chunks_exact(2).map(field).collect()
+    let field =
+        |[key, value]: &[&str; 2]| (key.trim_start_matches(':').to_owned(), edn::value(value).unwrap_or_default());
+    forms.as_chunks().0.iter().map(field).collect()
 }
 
 /// Classifies a field by its name, or returns `None` if the name is unrelated to time. `time_ns` is certainly a
