@@ -14,9 +14,14 @@ const WITHOUT_AVX512: &str =
 
 /// Returns the command that compiles and installs a program.
 pub(super) fn from_source(package: &str, version: &str, options: &[&str]) -> Command {
-    let mut install = cargo(&["install", package, "--version", version]);
+    install_command(&[&[package, "--version", version], options].concat())
+}
+
+/// Returns `cargo install` with these arguments, set up for the project's tools folder.
+pub(super) fn install_command(arguments: &[&str]) -> Command {
+    let mut install = cargo(&["install"]);
     install
-        .args(options)
+        .args(arguments)
         .arg("--root")
         .arg(project::tools())
         // The tools run only briefly, so a fast build matters more than optimised code.

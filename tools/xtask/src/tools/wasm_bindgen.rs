@@ -48,14 +48,9 @@ const ARCHIVES: [Archive; 5] = [
     },
 ];
 
-/// Omits TLS, which is the slowest part to build. The test runner only connects to local browsers. Optimises the
-/// crates that read and write WebAssembly, because every build passes a very large program through them.
-const SOURCE_OPTIONS: &[&str] = &[
-    "--locked",
-    "--no-default-features",
-    "--config=profile.release.package.walrus.opt-level=1",
-    "--config=profile.release.package.wasmparser.opt-level=1",
-];
+/// Optimises the crates that read and write WebAssembly, because every build passes a very large program through them.
+const OPTIMISATIONS: &[&str] =
+    &["--config=profile.release.package.walrus.opt-level=1", "--config=profile.release.package.wasmparser.opt-level=1"];
 
 /// The prebuilt programs for one platform.
 struct Archive {
@@ -77,20 +72,38 @@ pub(super) fn is_installed() -> bool {
     has_version("wasm-bindgen", &version()) && PROGRAMS.iter().all(|program| find(program).is_some())
 }
 
-/// Returns the command that compiles and installs the programs.
+/// Returns the command that compiles and installs the programs. It omits TLS, which is the slowest part to build: the
+/// test runner only connects to local browsers.
 pub(super) fn from_source() -> Command {
-    crates::from_source(PACKAGE, &version(), SOURCE_OPTIONS)
+    crates::from_source(PACKAGE, &version(), &[&["--no-default-features"], OPTIMISATIONS].concat())
 }
 
-/// Tries the official release first, and then the source with its locked dependencies, because newer ones may need a
-/// newer Rust. The last attempt omits the lock file, because a registry mirror may lack a locked version.
+/// Tries the official release first, and then the source with its locked dependencies. The last attempt resolves the
+/// dependencies afresh, because a registry mirror may lack a locked version.
 pub(super) fn install() -> Result<()> {
     let Err(error) = install_prebuilt() else { return Ok(()) };
     println!("The prebuilt wasm-bindgen is unavailable ({error:#}). Compiling it, which takes a few minutes …");
     let Err(error) = run(&mut from_source()) else { return Ok(()) };
     println!("{error:#}. Trying it without its lock file …");
-    let unlocked: Vec<&str> = SOURCE_OPTIONS.iter().copied().filter(|option| *option != "--locked").collect();
-    run(&mut crates::from_source(PACKAGE, &version(), &unlocked))
+    install_unlocked()
+}
+
+/// `cargo install` always obeys a package's lock file, so this installs a package that only calls the library.
+fn install_unlocked() -> Result<()> {
+    let package = crates::build_folder().join("unlocked");
+    fs::create_dir_all(package.join("src/bin"))?;
+    let version = version();
+    let manifest = format!(
+        "[workspace]\n[package]\nname = '{PACKAGE}'\nedition = '2024'\n\
+         [dependencies]\ncli = {{ package = '{PACKAGE}', version = '={version}', default-features = false }}\n"
+    );
+    fs::write(package.join("Cargo.toml"), manifest)?;
+    for program in PROGRAMS {
+        let call = format!("cli::{}::run_cli_with_args(std::env::args_os())", program.replace('-', "_"));
+        let main = format!("fn main() -> Result<(), impl std::fmt::Debug> {{ {call} }}\n");
+        fs::write(package.join(format!("src/bin/{program}.rs")), main)?;
+    }
+    run(crates::install_command(OPTIMISATIONS).arg("--force").arg("--path").arg(package))
 }
 
 fn install_prebuilt() -> Result<()> {
