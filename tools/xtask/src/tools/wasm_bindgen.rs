@@ -94,7 +94,7 @@ fn install_unlocked() -> Result<()> {
     fs::create_dir_all(package.join("src/bin"))?;
     let version = version();
     let manifest = format!(
-        "[workspace]\n[package]\nname = '{PACKAGE}'\nedition = '2024'\n\
+        "[workspace]\n[package]\nname = '{PACKAGE}'\nversion = '{version}'\nedition = '2024'\n\
          [dependencies]\ncli = {{ package = '{PACKAGE}', version = '={version}', default-features = false }}\n"
     );
     fs::write(package.join("Cargo.toml"), manifest)?;
