@@ -8,12 +8,14 @@ mod course;
 mod layout;
 mod position;
 mod query;
+mod spelling;
 #[cfg(test)]
 mod tests;
 
 pub(crate) use layout::{Dialog, Layout, Pane};
 pub(crate) use query::Context;
 
+use consensus_presentation::menus::MenuChoices;
 use consensus_simulation::scenario::link;
 use query::{Query, escape};
 use std::mem::discriminant;
@@ -37,8 +39,8 @@ pub(crate) enum Destination {
     Scenario(String),
     /// The run that shows a term of the glossary.
     Example(String),
-    /// A new run of a protocol.
-    Protocol(String),
+    /// A new run, or lanes, with these choices in the three menus.
+    Menus(MenuChoices),
     /// The example of a comparison, as lanes.
     Lanes(String),
     /// A lesson's ID and a step index.
@@ -239,7 +241,11 @@ impl Destination {
             None if step > 0 && is_renumbered(&id) => Destination::ReleasedStep(id, step),
             _ => Destination::Lesson(id, part.unwrap_or(step)),
         };
+        // A list's filter is called `protocol` too.
+        let mut query_with_filter = query.clone();
+        let choices = MenuChoices::read(|name| query_with_filter.take_text(name));
         let page = Page::take(query);
+        MenuChoices::NAMES.into_iter().for_each(|name| _ = query.take(name));
         let by_precedence = [
             query.take("practice").map(|kind| Destination::Practice(kind, seed)),
             query.take("set").map(Destination::Set),
@@ -251,7 +257,7 @@ impl Destination {
             query.take("scenario").map(Destination::Scenario),
             query.take("example").map(Destination::Example),
             query.take("lanes").map(Destination::Lanes),
-            query.take("protocol").map(Destination::Protocol),
+            choices.map(Destination::Menus),
         ];
         by_precedence.into_iter().flatten().next().unwrap_or_default()
     }
@@ -275,7 +281,9 @@ impl Destination {
             Destination::Run | Destination::Page(Page::Position { text: Some(_), .. }) => Vec::new(),
             Destination::Scenario(name) => vec![parameter("scenario", name)],
             Destination::Example(id) => vec![parameter("example", id)],
-            Destination::Protocol(id) => vec![parameter("protocol", id)],
+            Destination::Menus(choices) => {
+                choices.entries().map(|(name, value)| parameter(name, value).replace("%20", "+")).collect()
+            }
             Destination::Lanes(id) => vec![parameter("lanes", id)],
             Destination::Lesson(id, step) if is_renumbered(id) => {
                 vec![parameter("lesson", id), format!("part={}", step + 1)]

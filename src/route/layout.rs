@@ -86,6 +86,11 @@ const COMPARISONS: [(Comparison, &str); 3] =
     [(Comparison::Logs, "protocols"), (Comparison::Networks, "networks"), (Comparison::Rule, "rule")];
 
 impl Layout {
+    /// Returns the layout with only what affects the stage.
+    pub(crate) fn of_stage(self) -> Layout {
+        Layout { perspective: self.perspective, is_detailed: self.is_detailed, ..Layout::default() }
+    }
+
     /// Replaces the side panel, or closes it for `None`.
     pub(crate) fn set_details(&mut self, details: Option<Details>) {
         self.details = details;

@@ -2,6 +2,7 @@
 //!
 //! The router removes the parameters that it recognizes from a [`Query`]. The remaining ones become the [`Context`].
 
+use super::spelling::Misspelling;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'/');
@@ -22,6 +23,7 @@ fn value_if_named<'a>(parameter: &'a str, name: &str) -> Option<&'a str> {
 }
 
 /// The parameters that have not been read yet.
+#[derive(Clone)]
 pub(super) struct Query(Vec<String>);
 
 impl Query {
@@ -74,6 +76,13 @@ impl Context {
         let is_kept =
             |parameter: &&String| parameter.split_once('=').is_some_and(|(name, value)| predicate(name, value));
         Context(self.0.iter().filter(is_kept).cloned().collect())
+    }
+
+    /// Returns a parameter that is probably misspelt. An element lists its unknown attributes as `unknown`.
+    pub(crate) fn misspelling(&self) -> Option<Misspelling> {
+        let attributes = self.get("unknown").unwrap_or_default();
+        let names = self.0.iter().filter_map(|parameter| parameter.split('=').next());
+        Misspelling::among(names.chain(attributes.split(',')))
     }
 
     /// Returns the parameters, each as `name=value`.

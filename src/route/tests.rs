@@ -50,7 +50,7 @@ fn sample_destinations() -> Vec<Destination> {
     let others = [
         Destination::Run,
         Destination::Scenario(special_text()),
-        Destination::Protocol(special_text()),
+        Destination::Menus(MenuChoices::read(|_| Some(special_text())).unwrap()),
         Destination::Example(special_text()),
         Destination::Lanes(special_text()),
         Destination::Lesson(special_text(), 3),
@@ -181,4 +181,21 @@ fn old_page_names_open_the_material_page() {
     for name in ["course", "copy-lesson", "homework"] {
         assert_eq!(Route::parse(&format!("?page={name}")).0, Page::Material.into());
     }
+}
+
+#[test]
+fn only_a_parameter_that_resembles_a_known_one_is_reported() {
+    let notice = |address: &str| Route::parse(address).1.misspelling().map(|misspelling| misspelling.to_string());
+    for (address, known) in
+        [("?protcol=zab", "protocol"), ("?protocol=zab&Node=3", "nodes"), ("?unknown=id,networks", "network")]
+    {
+        assert!(notice(address).unwrap().ends_with(&format!("“{known}”?")), "{address}");
+    }
+    assert_eq!(notice("?protocol=zab&nodes=3&utm_source=mail&ref=x&fbclid=1&lang=en&view=embed&lessons=a.json"), None);
+}
+
+#[test]
+fn the_menus_can_be_named_on_the_page_of_the_simulator() {
+    let (route, _) = Route::parse("?page=play&protocol=zab&network=synchronous+asynchronous");
+    assert_eq!(route.print(&Context::default()), "?protocol=zab&network=synchronous+asynchronous");
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { pick } from "./choosers.mjs";
-import { addressed, assertAccessible, assertQuiet, button, drawn, eventually, headline, moment, open, press, says, setUp, speed } from "./lib.mjs";
+import { addressed, assertAccessible, assertQuiet, button, drawn, eventually, headline, moment, open, press, says, setUp, shareMoment, speed } from "./lib.mjs";
 
 const notes = (body) => `<!doctype html><html lang="en"><title>Notes</title><link rel="icon" href="data:,"><body style="margin: 0">${body}`;
 const pages = {};
@@ -108,9 +108,8 @@ test("a point of the delay chart opens its run", async () => {
 
 test("both snippets of Share name the run, and can give it controls", async () => {
   const author = await open(stage, { reducedMotion: "reduce" });
-  await button(author, "Share").click();
-  const snippets = () => author.locator(".copy input").evaluateAll((fields) => fields.slice(1).map(({ value }) => value));
-  await author.locator("#embed-controls").waitFor();
+  await shareMoment(author);
+  const snippets = () => author.locator(".copy :is(input, textarea)").evaluateAll((fields) => fields.slice(1).map(({ value }) => value));
   const [plain] = await snippets();
   await author.locator("#embed-controls").check();
   await eventually(async () => assert.match((await snippets())[0], / controls>/));

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { assertQuiet, button, drawn, eventually, runCli, moment, open, says, scenarioFile, serve, setUp } from "./lib.mjs";
-import { call, elements, frameOf, overflow, scheme } from "./notes.mjs";
+import { assertAccessible, assertQuiet, button, drawn, eventually, goesOn, moment, open, press, reaches, runCli, says } from "./lib.mjs";
+import { scenarioFile, serve, setUp, shareMoment } from "./lib.mjs";
+import { call, elements, frameOf, overflow, print, scheme } from "./notes.mjs";
 
 const pages = {};
 let stage, notes;
@@ -25,13 +26,10 @@ function show(body, options) {
 test("what Share offers shows the same run, and the host plays, seeks and listens", async () => {
   const there = await open(stage, { reducedMotion: "reduce" });
   await button(there, "Crash the leader").click();
-  await button(there, "Share").click();
+  await shareMoment(there);
   const snippet = there.getByLabel("For course notes and slides");
   const html = await snippet.inputValue();
   const shared = await moment(there);
-  await there.getByLabel("Start just before the first fault").check();
-  await eventually(async () => assert.notEqual(await snippet.inputValue(), html));
-  const [, earlyLink] = (await snippet.inputValue()).match(/ link="(.*?)"/);
   await there.context().close();
 
   const page = await show(html);
@@ -57,9 +55,6 @@ test("what Share offers shows the same run, and the host plays, seeks and listen
   const before = await call(run, "load");
   await run.evaluate((it) => document.body.prepend(it));
   assert.equal((await call(run, "load")).hash, before.hash, "a move in the document keeps the place");
-  await run.evaluate((it, link) => it.setAttribute("link", link), earlyLink);
-  assert((await call(run, "load")).event < shared.event);
-  assert.equal((await call(run, "seek", shared.event)).hash, shared.hash, "the crash is still to come");
   await run.evaluate((it) => {
     it.removeAttribute("link");
     it.setAttribute("scenario", "paxos-duel");
@@ -97,6 +92,7 @@ test("each mistake is one sentence inside its element, and markup stays text", a
   const cases = [
     [element('scenario="<b>raft</b>"'), /^No scenario called "<b>raft<\/b>" comes with the playground/],
     [element('link="#v2.AAAA"'), /link/],
+    [element('network="async"'), /^No network is called “async”\. Choose one of: synchronous, /],
     [element('src="missing.json"'), /^missing\.json could not be loaded: there is no such file\.$/],
     [element('src="notes.html"'), /the host sends a web page/],
     [element("", '<script type="application/json">{"version": 1, "protocol": "raff"}</script>'), /^protocol: .*raff/],
@@ -140,11 +136,78 @@ test("a notebook's helper may write a name, a link or the text of a file as JSON
   await page.context().close();
 });
 
-test("Share says which HTML survives Moodle's editor", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
-  await button(page, "Share").click();
-  assert.match(await page.getByLabel("Moodle’s editor removes").inputValue(), /<consensus-playground/);
-  assert.match(await page.getByLabel("For Moodle").inputValue(), /^<iframe [^<]* title="[^"]+"><\/iframe>$/);
+test("a story that is told by hand and captioned in Share shows the author's state at each caption", async () => {
+  const author = await open(stage, { address: "?protocol=vr&nodes=3", reducedMotion: "reduce" });
+  await author.locator("#take-over").click();
+  await author.locator("#start-blank").click();
+  const hashes = new Map();
+  for (const control of ["#next-timer", "#deliver-round", "#deliver-round", "#deliver-round"]) {
+    const before = await moment(author);
+    await author.locator(control).click();
+    await goesOn(author, before.event);
+  }
+  await button(author, "Share").click();
+  const fields = await author.getByLabel("Words for stop").all();
+  for (const [index, field] of fields.entries()) await field.fill(`<i>Caption</i> ${index + 1}`);
+  await author.getByLabel("Heading").fill("A view change");
+  await says(author.locator(".stop-preview"), new RegExp(`Caption</i> ${fields.length}`));
+  await assertAccessible(author);
+  const [html, plainFrame] = await Promise.all(["For course notes", "For Moodle"].map((label) => author.getByLabel(label).inputValue()));
+  assert.match(plainFrame, /^<iframe [^<]* height="560" sandbox="allow-scripts [^"]+" title="A view change"><\/iframe>$/);
+  const events = Array.from(html.matchAll(/data-event="(\d+)"/g), ([, event]) => Number(event));
+  assert(events.length === fields.length && events.length > 2, html);
+  await press(author, "Escape");
+  for (let { event, hash } = await moment(author); event >= events[0]; { event, hash } = await moment(author)) {
+    hashes.set(event, hash);
+    await press(author, ",");
+    await reaches(author, event - 1);
+  }
+  await author.context().close();
+
+  const page = await show(html, { reducedMotion: "reduce" });
+  const frame = await frameOf(elements(page));
+  for (const [index, event] of events.entries()) {
+    await button(frame, index % 2 ? "Next beat" : "Play").click();
+    await says(frame.locator(".lead"), new RegExp(`^${index + 1}/${events.length} <i>Caption</i> ${index + 1}`));
+    assert.deepEqual(await moment(frame), { event, hash: hashes.get(event) });
+  }
+  await button(frame, "Next beat").click();
+  await drawn(frame);
+  assert.equal(await frame.locator(".notice").count(), 0);
+  assert.match(await print(page, "story.pdf"), /A view change.*Caption<\/i> 1/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("three words give the run of the menus, whose figure is printed whatever the reader does", async () => {
+  const author = await open(stage, { reducedMotion: "reduce" });
+  for (const choice of ["#protocol", "#protocol-zab", "#nodes", "#nodes-3", "#network", "#network-2"]) await author.locator(choice).click();
+  await author.waitForURL(/\/\?protocol=zab&nodes=3&network=asynchronous$/);
+  await button(author, "Share").click();
+  const [html, chosen] = [await author.getByLabel("For course notes").inputValue(), await moment(author)];
+  assert.match(html, /<consensus-playground protocol="zab" nodes="3" network="asynchronous"><\/consensus-playground>$/);
+  await author.context().close();
+
+  const page = await show(html.replace("></consensus", ' networks="x"></consensus'), { viewport: { width: 776, height: 700 } });
+  const frame = await frameOf(elements(page));
+  assert.deepEqual(await moment(frame), chosen);
+  await says(frame.locator(".notice"), /Did you mean “network”/);
+  await call(elements(page), "load");
+  const paper = await print(page, "words.pdf");
+  await frame.locator("#network").click();
+  for (const card of await frame.locator(".panel .card").all()) assert((await card.boundingBox()).y < 400);
+  await frame.locator("#network-0").click();
+  await says(frame.locator("#network"), /^synchronous/);
+  await call(elements(page), "seek", 500);
+  assert.equal(await print(page, "words.pdf"), paper);
+  await page.context().close();
+});
+
+test("an element that is not ready prints its still", async () => {
+  const still = `<img alt="" loading="lazy" src="data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg'><text y='20'>The still</text></svg>">`;
+  pages["/silent.html"] = "<!doctype html><title>never starts</title>";
+  const page = await show(script() + element('scenario="paxos-duel" page="silent.html"', still));
+  assert.equal((await print(page, "still.pdf")).trim(), "The still");
   await page.context().close();
 });
 

@@ -51,7 +51,7 @@ test("in a sandboxed frame the page shows headline, nodes and clock, and does no
 test("a link in a frame opens its run at its event, and nodes have their details", async () => {
   const there = await open(stage, { reducedMotion: "reduce" });
   await press(there, "c");
-  await button(there, "Share").click();
+  await shareMoment(there);
   const link = new URL(await there.getByLabel("Link").inputValue()).hash;
   const { event, hash } = await moment(there);
   // What the dialog offers for course notes shows the same run.

@@ -177,9 +177,16 @@ export const reaches = (page, event) =>
 export const goesOn = (page, event) =>
   until(page, (event) => Number(document.querySelector("[data-event]")?.dataset.event) > event, event);
 
+/** Opens *Share*, and has its link and its code open the present moment of the run. */
+export async function shareMoment(page) {
+  await button(page, "Share").click();
+  await page.getByLabel("Open at this moment").check();
+  await page.locator("#embed-controls").waitFor();
+}
+
 /** Pauses the present run after `event` events. Unlike a click on *Pause*, that is the same moment on every machine. */
 export async function goTo(page, event) {
-  await button(page, "Share").click();
+  await shareMoment(page);
   const link = new URL(await page.getByLabel("Link").first().inputValue()).hash;
   await press(page, "Escape");
   await page.evaluate(async ([link, event]) => {

@@ -122,9 +122,7 @@ for (const width of [1440, 390]) {
       await says(dialog, /^Slide \d of/);
       await page.keyboard.insertText(caption);
       if (caption === MARKUP) {
-        await dialog.getByLabel("Ends at").selectOption({ index: 4 });
-        await dialog.getByRole("checkbox").nth(1).uncheck();
-        await dialog.getByText("Your own words for the stops").click();
+        for (const beat of [7, 6, 5, 4, 1]) await dialog.getByRole("checkbox").nth(beat).uncheck();
         await dialog.getByLabel("Words for stop 2").fill("Count the votes.");
         await assertAccessible(page);
         await assertFits(page);

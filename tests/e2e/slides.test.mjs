@@ -127,7 +127,7 @@ test("without a deck, a run ends with a sentence that says what to do", async ()
   assert(stops.length > 5 && stops.length < 40, `${stops.length} stops`);
   await press(page, "Home");
   await press(page, "ArrowLeft");
-  await says(page.locator(".notice"), /^This is the start of the run/);
+  await says(page.locator(".notice"), /^This is the beginning/);
   assertQuiet(page);
   await page.context().close();
 });

@@ -19,6 +19,7 @@ pub mod authoring;
 pub mod class;
 pub mod collection;
 pub mod deck;
+pub mod embed_code;
 pub mod homework;
 pub mod learning;
 pub mod marks;

@@ -44,6 +44,7 @@ pub mod forms;
 pub mod glossary;
 pub mod lanes;
 pub mod map;
+pub mod menus;
 pub mod network_panel;
 pub mod player;
 pub mod scenario_list;

@@ -26,7 +26,6 @@ pub mod host {
     pub const OTHER_FILE: &str = "a frame shows one scenario, lesson or challenge, and no collection or saved progress";
     pub const BACK_TO_ITEM: &str = "Back to the original";
     pub const BACK_TO_MAP: &str = "Back to the map";
-    pub const BEFORE_FIRST_FAULT: &str = "Start just before the first fault";
     pub const END_OF_LESSON: &str = "This is the end of the lesson.";
 
     /// Returns the error for a name that matches no built-in scenario.
@@ -40,6 +39,14 @@ pub mod dialog {
     pub const CLOSE: &str = "Close";
     pub const SHARE: &str = "Share this run";
     pub const SHARE_NOTE: &str = "The link opens the same run at the same moment.";
+    pub const CHOICES_NOTE: &str = "The link opens this run from its beginning.";
+    pub const EMBED_AS: &str = "Put it into your notes";
+    pub const AS_MENUS: &str = "With the menus";
+    pub const AS_STORY: &str = "As a story";
+    pub const AS_MOMENT: &str = "Open at this moment";
+    pub const HEADING: &str = "Heading";
+    pub const FIRST_CAPTION: &str = "Caption at the beginning (optional)";
+    pub const STORY_NOTE: &str = "For an email or a chat, as an address:";
     pub const SHARE_QUESTION: &str = "Share this question";
     pub const QUESTION_NOTE: &str = "The link opens the same question.";
     pub const EXERCISE_NOTE: &str = "The HTML below embeds this exercise, without your answers.";
@@ -109,4 +116,4 @@ pub const AT_END: &str = "The run has ended. Step back to see it again.";
 /// Shown on stepping forward when only a manual action can continue the run.
 pub const AT_REST: &str = "Nothing more happens by itself. Step back to see it again.";
 /// Shown on stepping back at the start of the run.
-pub const AT_START: &str = "This is the start of the run.";
+pub const AT_START: &str = "This is the beginning.";

@@ -7,6 +7,7 @@ use super::files::open_embedded_file;
 use super::item::pin_embedded_item;
 use crate::browser::learn::actions::lessons::open_step;
 use crate::browser::learn::snapshot::{restore_snapshot, take_snapshot};
+use crate::browser::navigation::actions::warn_of_misspelling;
 use crate::browser::navigation::router::show_route;
 use crate::browser::navigation::state::{Activity, LessonProgress, Notice, Screen, ScreenState};
 use crate::browser::platform::context::AppContext;
@@ -23,6 +24,7 @@ use consensus_figures::figure::Request;
 use consensus_narration::beats::Beat;
 use consensus_presentation::player::{Caption, Player};
 use consensus_simulation::scenario::library;
+use consensus_simulation::scenario::narration::Stop;
 use consensus_views::labels::host as words;
 use gloo::utils::window;
 use js_sys::{Function, Object, Reflect};
@@ -176,6 +178,7 @@ impl Remote {
     #[wasm_bindgen(js_name = holdItem)]
     pub fn pin_embedded_item(&self) {
         pin_embedded_item(&self.cx);
+        warn_of_misspelling(&self.cx);
     }
 
     /// Sets or removes the author's heading for the run.
@@ -190,6 +193,15 @@ impl Remote {
         let caption = |(ms, text): (&f64, String)| Caption { at_us: (ms * MICROS_PER_MS).round() as u64, text };
         let captions = times.iter().zip(texts).map(caption).collect();
         Playback::of(&self.cx).change(|player| player.set_captions(captions));
+    }
+
+    /// Gives the current run a story that begins at this moment. The lists have an item for each caption: the number of
+    /// events before it, and which beat it shows of those that end there.
+    #[wasm_bindgen(js_name = setStory)]
+    pub fn set_story(&self, events: &[u32], beats: &[u8], texts: Vec<String>) {
+        let heading = self.cx.get::<ScreenState>().heading.clone().unwrap_or_default();
+        let stops = events.iter().zip(beats).zip(texts).map(|((&event, &beat), text)| Stop { event, beat, text });
+        Playback::of(&self.cx).change(|player| player.begin_story(heading, stops.collect()));
     }
 
     /// Serializes the visitor's progress for `returnTo`.
@@ -280,7 +292,7 @@ impl Remote {
         let draw = |player: &Player| match state.activity() {
             // An exercise is printed below its own text, so it needs no title. Its figure must not reveal the outcome.
             Some(_) => print::figure(player, Request { title: Some(String::new()), ..Request::default() }),
-            None => print::best_figure(player, &state, state.heading_of(player).map(str::to_owned)),
+            None => print::embedded_figure(player, &state, None),
         };
         if state.has_run() { Playback::of(&self.cx).query(draw).ok() } else { None }
     }

@@ -23,7 +23,8 @@ pub(crate) fn pin_embedded_item(cx: &AppContext) {
         (Screen::Run, _) => {
             let recording =
                 Playback::of(cx).query(|player| Recording { left_at_us: Some(player.shown()), ..player.recording() });
-            Some(PinnedContent::Run(Rc::new(recording), state.layout))
+            let player = Playback::of(cx).snapshot();
+            Some(PinnedContent::Run { recording: Rc::new(recording), player, layout: state.layout })
         }
         (_, Destination::Page(Page::Position { .. })) => Some(PinnedContent::Other),
         (_, Destination::Page(Page::Map { crash })) => Some(PinnedContent::Map { crash }),
@@ -39,7 +40,7 @@ pub(crate) fn pin_embedded_item(cx: &AppContext) {
 /// Returns the label of the button that returns to the item, if the user has changed its run or opened another.
 pub(crate) fn return_label(state: &ScreenState, run: &Run) -> Option<&'static str> {
     match (&state.screen, state.item.as_ref()?) {
-        (Screen::Run, PinnedContent::Run(recording, _)) if !run.has_run_of(recording) => Some(words::BACK_TO_ITEM),
+        (Screen::Run, PinnedContent::Run { recording, .. }) if !run.has_run_of(recording) => Some(words::BACK_TO_ITEM),
         (Screen::Run, PinnedContent::Challenge(_)) => Some(words::BACK_TO_ITEM),
         (Screen::Run, PinnedContent::Map { .. }) => Some(words::BACK_TO_MAP),
         _ => None,
@@ -49,7 +50,7 @@ pub(crate) fn return_label(state: &ScreenState, run: &Run) -> Option<&'static st
 /// Resets the iframe to the initial state of its item.
 pub(crate) fn return_to_item(cx: &AppContext) {
     match cx.get::<ScreenState>().item.clone() {
-        Some(PinnedContent::Run(recording, layout)) => report_error(cx, reopen_run(cx, &recording, layout)),
+        Some(PinnedContent::Run { recording, layout, .. }) => report_error(cx, reopen_run(cx, &recording, layout)),
         Some(PinnedContent::Challenge(challenge)) => open_challenge(cx, challenge),
         Some(PinnedContent::Map { crash }) => set_screen(cx, Screen::Page(Page::Map { crash })),
         Some(PinnedContent::Other) | None => {}

@@ -5,6 +5,7 @@ use crate::browser::platform::files::JavaScriptError;
 use consensus_engine::learning::DocumentError;
 use consensus_presentation::clients::history_file::HistoryFileError;
 use consensus_presentation::lanes::{Comparison, OldLinkError};
+use consensus_presentation::menus::MenuError;
 use consensus_presentation::player::StartError;
 use consensus_protocols::protocol::SettingsError;
 use consensus_simulation::input::FileError;
@@ -23,8 +24,8 @@ use consensus_workbench::ExerciseError;
 pub(crate) enum ActionError {
     #[error("No scenario called “{name}” comes with the playground. Choose one under Explore.")]
     UnknownScenario { name: String },
-    #[error("No protocol called “{id}” comes with the playground.")]
-    UnknownProtocol { id: String },
+    #[error(transparent)]
+    Menu(#[from] MenuError),
     #[error("No comparison is called “{id}”. Choose one of: {}.", Comparison::ALL.map(Comparison::id).join(", "))]
     UnknownComparison { id: String },
     #[error("The glossary has no run for “{id}”.")]

@@ -13,6 +13,7 @@ pub(crate) struct Router {
     pub navigate: fn(&AppContext, Route),
     pub show_route: fn(&AppContext, Route),
     pub shown_route: fn(&AppContext) -> Result<Route, RecordingError>,
+    pub address_bar_route: fn(&AppContext) -> Route,
     pub save_to_history: fn(&AppContext),
     pub open_screen: fn(&AppContext, Screen),
     pub open_link: fn(&AppContext, &str, Screen) -> Result<(), ActionError>,
@@ -54,6 +55,11 @@ pub(crate) fn open_link(cx: &AppContext, text: &str, screen: Screen) -> Result<(
 /// Returns the route of the current screen, or only its destination if the run cannot be encoded.
 pub(crate) fn current_route(cx: &AppContext) -> Route {
     shown_route(cx).unwrap_or_else(|_| cx.get::<ScreenState>().screen.destination().into())
+}
+
+/// Works like [`current_route`], but names a run that has only just been chosen in the menus by those choices.
+pub(crate) fn address_bar_route(cx: &AppContext) -> Route {
+    (cx.get::<Router>().address_bar_route)(cx)
 }
 
 /// Writes `next` to the address bar. Adds a history entry unless the two routes share one.

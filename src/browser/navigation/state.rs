@@ -208,8 +208,12 @@ pub(crate) enum WorkbenchStatus {
 /// The content that an embedding page has pinned to the iframe, and to which the visitor can reset it.
 #[derive(Clone)]
 pub(crate) enum PinnedContent {
-    /// A run in its initial state.
-    Run(Rc<Recording>, Layout),
+    /// A run in its initial state, with the author's captions.
+    Run {
+        recording: Rc<Recording>,
+        player: Rc<Player>,
+        layout: Layout,
+    },
     Challenge(Rc<Challenge>),
     /// The map, with the reader's last choice of whether a node crashes.
     Map {
@@ -285,14 +289,8 @@ impl ScreenState {
 
     /// Returns the host page's heading, unless the reader has replaced the scenario that it describes.
     pub(crate) fn heading_of(&self, player: &Player) -> Option<&str> {
-        let Some(PinnedContent::Run(recording, _)) = &self.item else { return None };
+        let Some(PinnedContent::Run { recording, .. }) = &self.item else { return None };
         if recording.scenario == *player.session().scenario() { self.heading.as_deref() } else { None }
-    }
-
-    /// Returns whether `player` shows the pinned run at the moment at which it opened.
-    pub(crate) fn is_unplayed(&self, player: &Player) -> bool {
-        matches!(&self.item, Some(PinnedContent::Run(recording, _))
-            if player.has_run_of(recording) && recording.cursor == Some(player.session().world().events().into()))
     }
 
     /// Returns how much the stage shows of a run on this screen.

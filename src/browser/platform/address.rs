@@ -39,6 +39,7 @@ const RELOAD_KEY: &str = "left-at";
 
 thread_local! {
     static CONTEXT: Context = read_context();
+    static NAMES_CHOICES: bool = matches!(read().destination, Destination::Menus(_));
     /// The newest update, if the browser has rejected it, and the timer that tries it again.
     static REJECTED: Cell<Option<(Update, Timeout)>> = const { Cell::new(None) };
     static COURSE: Option<String> = parameter("lessons").or_else(|| packed_course()?.get_attribute("data-file"));
@@ -196,9 +197,16 @@ pub(crate) fn embedded() -> bool {
     parameter("view").as_deref() == Some("embed")
 }
 
-/// Returns whether an embedded run has the three menus and the Network panel.
+/// Returns whether an embedded run has the three menus and the Network panel. By default, it has them if its address
+/// names choices in those menus.
 pub(crate) fn has_controls() -> bool {
-    parameter("controls").is_some_and(|value| !matches!(value.as_str(), "0" | "false"))
+    parameter("controls")
+        .map_or_else(|| NAMES_CHOICES.with(|names| *names), |value| !matches!(value.as_str(), "0" | "false"))
+}
+
+/// Returns the notice about a parameter that is probably misspelt.
+pub(crate) fn misspelling() -> Option<String> {
+    CONTEXT.with(|context| Some(context.misspelling()?.to_string()))
 }
 
 /// Returns the persistent query parameters whose name and value satisfy `predicate`.
@@ -217,7 +225,7 @@ pub(crate) fn shareable_url(route: &Route) -> String {
     let shared_parameters = context(|name, value| match name {
         "view" => value != "embed",
         "student" => is_homework,
-        "controls" => false,
+        "controls" | "unknown" => false,
         _ => true,
     });
     public_page() + &format_route(route, &shared_parameters)

@@ -59,7 +59,8 @@ impl Part {
     fn for_destination(destination: &Destination) -> Part {
         match destination {
             Destination::Run => Part::First,
-            Destination::Scenario(_) | Destination::Protocol(_) => Part::Runs,
+            Destination::Menus(choices) if choices.has_several_values() => Part::Embeds,
+            Destination::Scenario(_) | Destination::Menus(_) => Part::Runs,
             Destination::Lesson(..) | Destination::ReleasedStep(..) => Part::Lessons,
             Destination::Page(Page::Map { .. }) | Destination::Deck(..) | Destination::Lanes(_) => Part::Embeds,
             _ => Part::Rest,
@@ -69,8 +70,9 @@ impl Part {
     /// Returns the last part needed to open a link or the text of a file.
     pub(crate) fn for_text(text: &str) -> Part {
         if protocol_id(text).is_some_and(|id| registry::find(&id).is_some()) {
-            let has_lanes = program::recording(text).is_ok_and(|recording| recording["side_by_side"].is_object());
-            return if has_lanes { Part::Embeds } else { Part::Runs };
+            let has_lanes_or_story = program::recording(text)
+                .is_ok_and(|recording| recording["side_by_side"].is_object() || recording["story"].is_object());
+            return if has_lanes_or_story { Part::Embeds } else { Part::Runs };
         }
         let is_lesson =
             json::resembles(text) && json::parse(text.as_bytes()).is_ok_and(|file| file["steps"].is_array());

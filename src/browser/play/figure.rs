@@ -140,7 +140,10 @@ pub(crate) fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) ->
             if let Some(error) = error {
                 <p class="refused" role="alert">{ error }</p>
             }
-            <div class="foot">{ for figure_type.formats().iter().map(save_button) }</div>
+            <div class="foot">
+                { for figure_type.formats().iter().map(save_button) }
+                <small class="soft">{ words::PDF_NOTE }<code>{ words::PDF_COMMAND }</code></small>
+            </div>
         </Dialog>
     }
 }

@@ -18,8 +18,8 @@ pub(crate) struct PrintedProps {
     pub request: Callback<(), Request>,
 }
 
-/// Renders the print version of the nodes' rows or, in an embed, the figure that best suits the run. The figure has no
-/// title, because the page's headline is printed above it.
+/// Renders the print version of the nodes' rows without a title, because the page's headline is printed above it. An
+/// embedded run prints its author's figure in place of both.
 pub(crate) fn rows() -> Html {
     let request = Callback::from(|()| Request { title: Some(String::new()), ..Request::default() });
     html! { <Printed {request} /> }
@@ -42,7 +42,7 @@ pub(crate) fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
                 let may_choose_figure = cx.get::<ScreenState>().screen.may_show_outcome() && request.kind.is_none();
                 let svg = playback.query(|player| {
                     if may_choose_figure && address::embedded() {
-                        print::best_figure(player, &cx.get(), request.title)
+                        print::embedded_figure(player, &cx.get(), None)
                     } else {
                         print::figure(player, request)
                     }

@@ -13,6 +13,7 @@ use crate::browser::learn::state::LearnState;
 use crate::browser::learn::{deck, help};
 use crate::browser::library::courses;
 use crate::browser::library::state::CourseState;
+use crate::browser::navigation::actions::warn_of_misspelling;
 use crate::browser::navigation::router::show_route;
 use crate::browser::navigation::state::{Activity, Overlay, Screen, ScreenState};
 use crate::browser::platform::context::{AppContext, use_app_context};
@@ -221,6 +222,7 @@ fn initialise(autoplay: bool) -> AppContext {
     if address::embedded() {
         pin_embedded_item(&cx);
     }
+    warn_of_misspelling(&cx);
     cx
 }
 

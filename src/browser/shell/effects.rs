@@ -4,7 +4,7 @@ use crate::browser::library::state::CourseState;
 use crate::browser::navigation::actions::notify;
 use crate::browser::navigation::router::{save_to_history, show_route};
 use crate::browser::navigation::sections;
-use crate::browser::navigation::state::{Activity, Screen, ScreenState};
+use crate::browser::navigation::state::{Activity, Overlay, Screen, ScreenState};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::preferences::Theme;
 use crate::browser::platform::{address, dom};
@@ -32,7 +32,8 @@ pub(super) fn use_address(cx: &AppContext, run: &Run, state: &ScreenState) {
     let changed_at = use_mut_ref(|| f64::NEG_INFINITY);
 
     // The effect runs again whenever one of these values changes.
-    let paused_at = if clock.playing {
+    // The Share dialog pauses the run only while it is open.
+    let paused_at = if clock.playing || state.overlay == Some(Overlay::Share(true)) {
         None
     } else {
         let beat_count = run.narrated_beats().len();

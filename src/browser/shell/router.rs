@@ -27,8 +27,8 @@ use crate::browser::play::actions::lanes::open_lanes;
 use crate::browser::play::actions::layout::{apply_layout, open_share};
 use crate::browser::play::actions::planning::{finish_planning, plan_link};
 use crate::browser::play::actions::screens::{
-    leads_to_suspended_run, open_link_when_planned, open_trusted_link, resume_suspended_run, set_screen,
-    start_in_playground, suspend_run,
+    leads_to_suspended_run, open_link_when_planned, open_trusted_link, resume_playback, resume_suspended_run,
+    set_screen, show_run_on, start_in_playground, suspend_run,
 };
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::{LookaheadStatus, PlayState};
@@ -38,14 +38,15 @@ use consensus_presentation::clients;
 use consensus_presentation::clients::history_file::JudgedHistory;
 use consensus_presentation::glossary::{self, Tool};
 use consensus_presentation::lanes::Comparison;
+use consensus_presentation::menus::MenuChoices;
 use consensus_presentation::player::Player;
-use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::program::protocol_id;
 use consensus_simulation::scenario::{Recording, RecordingError, json, library, program};
 use consensus_views::setup;
 use std::rc::Rc;
 
-pub(super) const ROUTER: Router = Router { navigate, show_route, shown_route, save_to_history, open_screen, open_link };
+pub(super) const ROUTER: Router =
+    Router { navigate, show_route, shown_route, address_bar_route, save_to_history, open_screen, open_link };
 
 fn shown_route(cx: &AppContext) -> Result<Route, RecordingError> {
     Playback::of(cx).query(|player| route_of(&cx.get(), &cx.get(), player))
@@ -75,9 +76,28 @@ pub(super) fn route_of(state: &ScreenState, learn: &LearnState, player: &Player)
     Ok(route)
 }
 
+fn address_bar_route(cx: &AppContext) -> Route {
+    let route = current_route(cx);
+    let is_new_choice = |player: &Player| player.is_at_opening() && is_chosen(player);
+    let choices =
+        Playback::of(cx).query(|player| if is_new_choice(player) { choices_of(&route, player) } else { None });
+    choices.map_or(route, |choices| Destination::Menus(choices).into())
+}
+
+/// Returns the choices in the menus that give the run of `route`, if nothing else has been changed.
+pub(super) fn choices_of(route: &Route, player: &Player) -> Option<MenuChoices> {
+    let is_plain_run = route.destination == Destination::Run && route.layout == Layout::default();
+    if is_plain_run { MenuChoices::of(&player.recording()) } else { None }
+}
+
+/// Returns whether the player shows anything but the opening scenario, which no visitor has chosen.
+pub(super) fn is_chosen(player: &Player) -> bool {
+    player.side_by_side().is_some() || *player.session().scenario() != setup::opening()
+}
+
 fn save_to_history(cx: &AppContext) {
     let progress = if has_progress(cx) { take_snapshot(cx).ok() } else { None };
-    address::write_with_progress(&current_route(cx), HistoryEntry::Same, progress.as_deref());
+    address::write_with_progress(&address_bar_route(cx), HistoryEntry::Same, progress.as_deref());
 }
 
 /// Returns whether the history entry must store state that the URL omits: an answer, or progress in a lesson, a
@@ -192,14 +212,7 @@ fn open_route(cx: &AppContext, route: &Route) -> Result<(), ActionError> {
             start_in_playground(cx, &shipped.try_scenario()?)?;
         }
         (Destination::Example(id), _) => open_example(cx, id)?,
-        (Destination::Protocol(id), _) => {
-            let protocol = registry::find(id).ok_or_else(|| ActionError::UnknownProtocol { id: id.clone() })?;
-            start_in_playground(cx, &setup::chosen_run(&setup::opening(), protocol))?;
-            Playback::of(cx).change(Player::skip_beginning);
-            if Playback::of(cx).playing() {
-                Playback::of(cx).change(Player::narrate_first_election);
-            }
-        }
+        (Destination::Menus(choices), _) => open_choices(cx, choices)?,
         (Destination::Lanes(id), _) => {
             let comparison = Comparison::find(id).ok_or_else(|| ActionError::UnknownComparison { id: id.clone() })?;
             open_lanes(cx, comparison.example(setup::opening().protocol))?;
@@ -216,6 +229,23 @@ fn open_route(cx: &AppContext, route: &Route) -> Result<(), ActionError> {
         | (Destination::Deck(..) | Destination::Set(_), _) => load_route(cx, route.clone()),
     }
     apply_layout(cx, route.layout);
+    Ok(())
+}
+
+/// Opens the run or the lanes that the menus give.
+fn open_choices(cx: &AppContext, choices: &MenuChoices) -> Result<(), ActionError> {
+    let recording = choices.recording()?;
+    if recording.side_by_side.is_some() {
+        return open_lanes(cx, recording);
+    }
+    Playback::of(cx).change(|player| player.start_chosen(&recording.scenario))?;
+    show_run_on(cx, Screen::Run);
+    if !address::embedded() {
+        resume_playback(cx);
+    }
+    if Playback::of(cx).playing() {
+        Playback::of(cx).change(Player::narrate_first_election);
+    }
     Ok(())
 }
 

@@ -217,9 +217,9 @@ pub(super) fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeade
     let state = &*use_store_value::<ScreenState>();
     let run = &use_run();
     let embed = *embed;
-    let by_hand = delivers_manually(run);
+    let by_hand = delivers_manually(run) && run.story().is_none();
     let field = command_field(run, embed || is_scripted_slide(state, run));
-    let has_captions = !run.captions().is_empty();
+    let has_captions = run.has_captions();
     let is_open_to_faults =
         state.heading_of(run).is_none() || run.scenario.script.is_empty() || address::has_controls();
     let suggests_actions = is_open_to_faults && !has_captions && !is_scripted_slide(state, run);
@@ -232,7 +232,9 @@ pub(super) fn PlaygroundHeader(PlaygroundHeaderProps { embed }: &PlaygroundHeade
 
     html! {
         <>
-            { beats::trail(run) }
+            if !has_captions {
+                { beats::trail(run) }
+            }
             <headline::Headline {headline} {has_captions} notice={state.notice.clone()}
                 {embed} {by_hand} {field}
                 is_detailed={state.layout.is_detailed} {suggests_actions} {has_fixed_height}>

@@ -11,6 +11,7 @@ use crate::browser::platform::{address, dom};
 use crate::browser::widgets::link::Link;
 use crate::route::{Context, Destination, Dialog, Layout, Page, Route};
 use consensus_narration::details::Details;
+use consensus_presentation::menus::MenuChoices;
 use consensus_protocols::protocol::{SettingKind, SettingValue};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Recording, link};
@@ -229,7 +230,9 @@ fn link_with_setting(protocol: &str, name: &str) -> Option<String> {
 
 fn route(target: &Target) -> Route {
     let protocol_route = |protocol: Option<&str>, layout: Layout| Route {
-        destination: protocol.map_or(Destination::Run, |id| Destination::Protocol(id.to_owned())),
+        destination: protocol.map_or(Destination::Run, |id| {
+            Destination::Menus(MenuChoices { protocol: Some(id.to_owned()), ..MenuChoices::default() })
+        }),
         run: None,
         layout,
     };

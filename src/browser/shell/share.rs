@@ -1,6 +1,8 @@
 //! The *Share* dialog, with a link to the current screen and HTML snippets that embed it in another page.
 
-use super::router::route_of;
+mod story;
+
+use super::router::{choices_of, is_chosen, route_of};
 use crate::browser::learn::state::LearnState;
 use crate::browser::library::courses;
 use crate::browser::navigation::sections::words as page_words;
@@ -15,10 +17,10 @@ use crate::browser::widgets::copy_field::{answer_field, embed_snippets, link_fie
 use crate::browser::widgets::dialog::Dialog;
 use crate::route::{Context, Destination, Page, Route};
 use consensus_presentation::network_panel::words::EMBED_CONTROLS;
-use consensus_presentation::player::link_before_first_fault;
+use consensus_teaching::embed_code::Embed;
 use consensus_teaching::learning::words as learning_words;
 use consensus_views::labels::dialog as words;
-use consensus_views::labels::host::BEFORE_FIRST_FAULT;
+use story::Story;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
@@ -84,6 +86,9 @@ pub(super) fn Share(&ShareProps { playing }: &ShareProps) -> Html {
 fn links_and_snippets(state: &ScreenState, run: &Run, note: &'static str, route: Route, is_exercise: bool) -> Html {
     let is_position = matches!(state.screen, Screen::Page(Page::Position { .. }));
     let is_challenge = matches!(route.destination, Destination::Challenge(_));
+    if route.run.is_some() && state.has_run() && !is_challenge && !is_exercise {
+        return html! { <RunSnippets {route} /> };
+    }
     let offers_run_alone = state.lesson().is_some() && is_exercise && state.has_run();
     let exercise_link =
         |destination: Destination| Route::from(destination).print(&address::context(|name, _| name == "lessons"));
@@ -98,13 +103,11 @@ fn links_and_snippets(state: &ScreenState, run: &Run, note: &'static str, route:
             }
             if is_exercise {
                 <p>{ words::EXERCISE_NOTE }</p>
-                { embed_snippets(&exercise_link(route.destination), false) }
+                { embed_snippets(&Embed::of_link(exercise_link(route.destination))) }
             } else if matches!(route.destination, Destination::Page(Page::Map { .. })) {
-                { embed_snippets(&route.print(&Context::default()), false) }
+                { embed_snippets(&Embed::of_link(route.print(&Context::default()))) }
             } else if is_position {
-                { embed_snippets(&route.fragment(), false) }
-            } else if route.run.is_some() && !is_challenge {
-                <RunSnippets route={route.clone()} />
+                { embed_snippets(&Embed::of_link(route.fragment())) }
             }
         </>
     }
@@ -138,27 +141,54 @@ struct RunSnippetsProps {
     route: Route,
 }
 
-/// Renders the snippets that embed a run, with the choices of where it starts and whether readers can change its setup.
+/// What the readers of an embedded run get.
+#[derive(Clone, Copy, PartialEq)]
+enum Form {
+    /// The run that the menus give, with those menus.
+    Menus,
+    /// The run from before the author's first action, with captions.
+    Story,
+    Moment,
+}
+
+/// Renders the link to a run, and the code that embeds it in the chosen form.
 #[component]
 fn RunSnippets(RunSnippetsProps { route }: &RunSnippetsProps) -> Html {
-    let has_controls = use_state(|| route.layout.network);
-    let starts_early = use_state(|| false);
     let run = use_run();
-    let early_link = use_memo(route.clone(), |_| link_before_first_fault(&run));
-    let embedded =
-        Route { run: if *starts_early { (*early_link).clone() } else { route.run.clone() }, ..route.clone() };
+    let choices = use_memo((), |()| choices_of(route, &run));
+    let form = use_state(|| if choices.is_some() { Form::Menus } else { Form::Story });
+    let has_controls = use_state(|| route.layout.network);
+    let radio = |(option, label): (Form, &'static str)| {
+        let set_form = form.setter();
+        let onchange = move |_| set_form.set(option);
+        html! {
+            <label class="check"><input type="radio" name="form" checked={*form == option} {onchange} />{ label }</label>
+        }
+    };
+    let as_menus = choices.is_some().then_some((Form::Menus, words::AS_MENUS));
+    let forms = as_menus.into_iter().chain([(Form::Story, words::AS_STORY), (Form::Moment, words::AS_MOMENT)]);
+    let chosen = (*choices).clone().filter(|_| *form == Form::Menus);
+    let menus_route = chosen.clone().map(|choices| Route::from(Destination::Menus(choices)));
     html! {
         <>
-            { embed_snippets(&embedded.fragment(), *has_controls) }
-            <label class="check">
-                <input type="checkbox" id="embed-controls" checked={*has_controls}
-                    onchange={dom::bind(&has_controls, dom::checked)} />
-                { EMBED_CONTROLS }
-            </label>
-            if early_link.is_some() {
+            if let Some(route) = &menus_route && is_chosen(&run) {
+                { link_field(words::CHOICES_NOTE, route) }
+            } else {
+                { link_field(words::SHARE_NOTE, route) }
+            }
+            <fieldset class="embed-forms"><legend>{ words::EMBED_AS }</legend>{ for forms.map(radio) }</fieldset>
+            if let Some(route) = menus_route {
+                { embed_snippets(&Embed { choices: chosen, ..Embed::of_link(route.print(&Context::default())) }) }
+            } else {
+                if *form == Form::Story {
+                    <Story layout={route.layout.of_stage()} has_controls={*has_controls} />
+                } else {
+                    { embed_snippets(&Embed { has_controls: *has_controls, ..Embed::of_link(route.fragment()) }) }
+                }
                 <label class="check">
-                    <input type="checkbox" checked={*starts_early} onchange={dom::bind(&starts_early, dom::checked)} />
-                    { BEFORE_FIRST_FAULT }
+                    <input type="checkbox" id="embed-controls" checked={*has_controls}
+                        onchange={dom::bind(&has_controls, dom::checked)} />
+                    { EMBED_CONTROLS }
                 </label>
             }
         </>

@@ -4,27 +4,22 @@ use crate::browser::navigation::sections::words as page_words;
 use crate::browser::platform::{address, download};
 use crate::route::Route;
 use consensus_simulation::scenario::bounds;
+use consensus_teaching::embed_code::Embed;
 use consensus_teaching::learning::words as learning_words;
 use consensus_views::labels::dialog as words;
 use gloo::utils::window;
+use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Renders snippets that embed `link` as a `<consensus-playground>` and as an iframe. `link` starts with `?` or `#`.
-pub(crate) fn embed_snippets(link: &str, has_controls: bool) -> Html {
-    let (attribute, parameter) = if has_controls { (" controls", "&controls=1") } else { ("", "") };
+/// Renders the HTML that embeds the content as a `<consensus-playground>` and as an iframe.
+pub(crate) fn embed_snippets(embed: &Embed) -> Html {
     let page = address::public_page();
     let (folder, file) = page.rsplit_once('/').unwrap_or_default();
-    let element =
-        format!(r#"<consensus-playground link="{}"{attribute}></consensus-playground>"#, link.replace('&', "&amp;"));
     // The embedding page cannot load an absolute `file:` URL, but it can load a copy in its own folder.
     let is_local = page.starts_with("file:");
-    let source = if is_local { file } else { &page };
-    let frame = format!(
-        r#"<iframe src="{source}?view=embed{parameter}{}" width="100%" height="640" title="Consensus playground"></iframe>"#,
-        link.replacen('?', "&", 1)
-    );
+    let frame = embed.frame(if is_local { file } else { &page });
     // The custom element needs `embed.js`, which only the full site has.
     let is_site = is_web_index(folder, file) && (address::is_hosted() || address::on_disk());
     if !is_site {
@@ -33,8 +28,7 @@ pub(crate) fn embed_snippets(link: &str, has_controls: bool) -> Html {
     }
     html! {
         <>
-            <CopyField label={words::ELEMENT_NOTE}
-                text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
+            <CopyField label={words::ELEMENT_NOTE} text={embed.element(folder)} />
             <CopyField label={words::EMBED_NOTE} text={frame} />
         </>
     }
@@ -103,7 +97,7 @@ struct CopyFieldProps {
     local_file_note: &'static str,
 }
 
-/// Renders a read-only input with a copy button. If copying fails, it selects the text for the user to copy.
+/// Renders a read-only field with a copy button. If copying fails, it selects the text for the user to copy.
 #[component]
 fn CopyField(CopyFieldProps { label, text, local_file_note }: &CopyFieldProps) -> Html {
     let status = use_state(|| "");
@@ -114,8 +108,9 @@ fn CopyField(CopyFieldProps { label, text, local_file_note }: &CopyFieldProps) -
             let (text, status, field) = (text.clone(), status.clone(), field.clone());
             yew::platform::spawn_local(async move {
                 let copied = copy_to_clipboard(&text).await;
-                if !copied && let Some(field) = field.cast::<HtmlInputElement>() {
-                    field.select();
+                if !copied {
+                    field.get().and_then(|node| node.dyn_into().ok()).inspect(HtmlInputElement::select);
+                    field.get().and_then(|node| node.dyn_into().ok()).inspect(HtmlTextAreaElement::select);
                 }
                 status.set(if copied { words::COPIED } else { words::COPY_BY_HAND });
             });
@@ -126,7 +121,11 @@ fn CopyField(CopyFieldProps { label, text, local_file_note }: &CopyFieldProps) -
             <div class="copy">
                 <label>
                     <span class="soft">{ *label }</span>
-                    <input readonly=true value={text.clone()} ref={field} />
+                    if text.contains('\n') {
+                        <textarea readonly=true rows="2" wrap="off" value={text.clone()} ref={field} />
+                    } else {
+                        <input readonly=true value={text.clone()} ref={field} />
+                    }
                 </label>
                 <button type="button" class="button" onclick={copy}>{ words::COPY }</button>
             </div>

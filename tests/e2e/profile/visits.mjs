@@ -269,7 +269,11 @@ const OLD_LINK = text("../tests/support/testdata/golden.txt").match(/^link (\S+)
 const READING = JSON.stringify({ version: 1, id: "reading", title: "Reading", steps: [{ text: "A quorum votes. Watch it.", scenario: json("scenarios/raft-election.json") }] });
 const FIGURE_FILES = readdirSync(new URL("../examples/mdbook/src/figures", WWW)).filter((name) => !name.endsWith(".svg"));
 const FIGURES = FIGURE_FILES.map((name) => ({ file: text(`../examples/mdbook/src/figures/${name}`), heading: name }));
-const LANES = ["networks", "logs", "orders", "slow", "rule"].map((id) => `?lanes=${id}`);
+const LANES = [...["networks", "logs", "orders", "slow", "rule"].map((id) => `?lanes=${id}`), "?network=synchronous+asynchronous"];
+const STORIES = [{ link: text("../tests/integration/teaching/steps/vr-by-hand.link") }, { scenario: "raft-election" }].flatMap((source) => [
+  { ...source, heading: "A story", captions: [5, 8, 12].map((event) => ({ event, text: "A caption" })) },
+  { ...source, captions: [1, 50, 2000].map((at) => ({ at, text: "A caption" })) },
+]);
 const COURSE = "?lessons=courses/paxos-and-raft.json";
 
 /** The visits for each part. */
@@ -295,6 +299,7 @@ const BY_PART = {
     { title: "scenarios", act: tour(scenarioAddresses(SCENARIOS), 10_000) },
     { title: "broken variants and outages", act: tour(scenarioAddresses(RARE_SCENARIOS), 2000) },
     { title: "each protocol on a phone", ...PHONE, act: tour(PROTOCOLS.map((id) => `?protocol=${id}`), 1000, intervene) },
+    { title: "a frame with the menus", address: "?view=embed&protocol=zab&nodes=3&network=asynchronous&node=3", act: comeBack },
     { title: "a plain frame", address: "?view=embed&scenario=raft-election", act: comeBack },
     { title: "a link", address: "?scenario=zab-epochs", act: comeBack },
     {
@@ -323,6 +328,7 @@ const BY_PART = {
     { title: "the use of embedded lanes", address: "/notes.html", act: embed(LANES.map((address) => ({ address })), named("paper next"), tryEachControl) },
     { title: "the map", address: "/notes.html", act: embed([{ address: "?page=map" }], named("paper"), useMap) },
     { title: "the map on its own page", address: "?page=map", act: settle },
+    { title: "stories", address: "/notes.html", act: embed(STORIES, named("paper next play pause previous"), tryEachControl) },
     { title: "the course notes", address: "/notes.html", act: embed([...FIGURES, { link: OLD_LINK, at: 1 }], named("paper next"), tryEachControl) },
     { title: "keys", act: tour([...scenarioAddresses(every(5, SCENARIOS)), "?protocol=raft#as=n0"], 0, pressEachKey) },
   ],

@@ -7,6 +7,7 @@ mod example;
 mod forms;
 mod imports;
 mod lanes;
+mod menus;
 mod networks;
 mod notes;
 mod openings;

@@ -3,11 +3,9 @@
 
 use consensus_engine::evaluation::holds;
 use consensus_engine::session::Session;
-use consensus_figures::figure::{Figure, Request};
+use consensus_figures::figure::{Figure, Options, Request};
 use consensus_presentation::lanes::Comparison;
-use consensus_presentation::player::{
-    Caption, Player, changes, figure_headline, lanes, link_before_first_fault, outcome,
-};
+use consensus_presentation::player::{Caption, Player, before_first_action, changes, figure_headline, lanes, outcome};
 use consensus_presentation::view::ViewOptions;
 use consensus_protocols::protocol::NodeId;
 use consensus_protocols::protocols::registry;
@@ -178,6 +176,23 @@ fn captions_give_way_when_the_reader_changes_the_run_and_return_with_the_origina
 }
 
 #[test]
+fn captions_with_one_time_are_shown_together() {
+    let mut player = figure("seat");
+    player.set_captions(["First.", "Second."].map(|text| Caption { at_us: 40_000, text: text.to_owned() }).into());
+    assert!(player.next_stop());
+    assert_eq!(player.view().headline.detail, "First. Second.");
+}
+
+#[test]
+fn a_storyboard_names_the_commands_red_and_blue_instead_of_colouring_their_terms() {
+    let finished = outcome(&figure("split-brain")).unwrap_or_else(|| figure("split-brain").session().clone());
+    let mut options = Options::default();
+    options.best = true;
+    let svg = Figure::with(&finished, 0, &Request::default(), &options).unwrap().svg();
+    assert!(svg.contains("(b)") && svg.contains(">red<") && !svg.contains("A cell shows its entry’s term"), "{svg}");
+}
+
+#[test]
 fn the_reader_of_the_silent_figure_can_choose_red_or_keep_both_values_possible() {
     let after = |links: &[(u8, u8)]| {
         let mut player = captioned("silent");
@@ -258,11 +273,10 @@ fn a_choice_from_the_menus_opens_before_its_violation_and_prints_it() {
 #[test]
 fn a_link_can_start_before_the_first_fault_under_a_fitting_heading() {
     let mut player = figure("yours");
-    assert_eq!(link_before_first_fault(&player), None);
     let crashed_at = player.session().world().now();
     player.act(Action::Step(Verb::Crash { node: NodeId(2) }));
     player.run_to(5_000_000);
-    player.open(link::decode(&link_before_first_fault(&player).unwrap()).unwrap().0).unwrap();
+    player.open(before_first_action(&player).unwrap()).unwrap();
     assert!((crashed_at - 200_000..crashed_at).contains(&player.shown()));
     assert_eq!((player.session().world().up().len(), outcome(&player).unwrap().world().up().len()), (5, 4));
 

@@ -236,7 +236,8 @@ export class PlaygroundElement extends HTMLElement {
    * @param {Showing} showing
    */
   async #stop(showing) {
-    await this.#renewPaper(showing);
+    await showing.printable;
+    await this.#renewExercise(showing);
     if (!this.#canStop(showing)) return;
     this.#view.loading();
     showing.connection?.close();
@@ -267,7 +268,7 @@ export class PlaygroundElement extends HTMLElement {
   }
 
   /**
-   * Keeps a place, and renews what is printed once the run rests there.
+   * Keeps a place, and renews what is printed once an exercise rests there. A run always prints its author's figure.
    * @param {Showing} showing
    * @param {Place | undefined} place
    */
@@ -276,7 +277,7 @@ export class PlaygroundElement extends HTMLElement {
     clearTimeout(this.#resting);
     if (showing.ready) {
       this.#view.layOut();
-      this.#resting = setTimeout(() => showing.status?.playing || this.#renewPaper(showing), REST_MS);
+      this.#resting = setTimeout(() => showing.status?.playing || this.#renewExercise(showing), REST_MS);
     }
     this.#keep(showing);
   }
@@ -284,6 +285,11 @@ export class PlaygroundElement extends HTMLElement {
   /** @param {Showing} showing */
   #keep({ memory, place }) {
     memory?.write({ place, width: this.clientWidth, height: this.#view.height });
+  }
+
+  /** @param {Showing} showing */
+  async #renewExercise(showing) {
+    if (showing.status?.kind !== "run") await this.#renewPaper(showing);
   }
 
   /** @param {Showing} showing */

@@ -3,7 +3,7 @@
 /** The height for each kind of element, by its selector. The last match applies. styles/embed.css has those of runs too. */
 const USUAL_HEIGHTS = [
   ["*", "560px"],
-  ["[controls]", "620px"],
+  ["[controls], [protocol], [nodes], [network]", "620px"],
   ["[lesson], [challenge], [practice]", "clamp(620px, 980px - 49vw, 804px)"],
 ];
 

@@ -5,10 +5,12 @@ import * as words from "./words.js";
 
 /** The attributes of which an element has at most one. */
 const SOURCES = ["link", "src", "json", "scenario", "lesson", "challenge", "practice", "map"];
+/** The choices of the three menus, which together are one source. */
+const MENUS = ["protocol", "nodes", "network"];
 /** The attributes that become parameters of the frame's address. */
-const PARAMETERS = ["lesson", "step", "challenge", "practice", "seed"];
+const PARAMETERS = [...MENUS, "lesson", "step", "challenge", "practice", "seed"];
 /** All attributes whose change opens the element again. */
-export const ATTRIBUTES = [...SOURCES, "step", "seed", "at", "stops", "page", "sandbox", "controls", "heading"];
+export const ATTRIBUTES = [...SOURCES, ...MENUS, "step", "seed", "at", "stops", "page", "sandbox", "controls", "heading"];
 
 const MAP = "?page=map";
 
@@ -21,7 +23,7 @@ const SCRIPT =
  * @typedef {object} Content
  * @property {URL} address The address of the frame.
  * @property {boolean} sandbox
- * @property {boolean} inAddress Whether the address names a lesson, a challenge, a practice question or the map.
+ * @property {boolean} inAddress Whether the address names a lesson, a challenge, a practice question, the map or choices.
  * @property {Source} source What the frame opens once it has started.
  * @property {string} [file] The name of the file that `source` holds.
  */
@@ -33,7 +35,8 @@ const SCRIPT =
  */
 export async function read(element) {
   await parsed();
-  const named = SOURCES.filter((name) => element.hasAttribute(name));
+  const has = (/** @type {string} */ name) => element.hasAttribute(name);
+  const named = [...SOURCES.filter(has), ...MENUS.filter(has).slice(0, 1)];
   const all = element.querySelector("script") ? [...named, "a script inside"] : named;
   if (all.length > 1) throw new Error(words.severalSources(all));
   const given = named[0] === "map" ? MAP : (named.length > 0 ? element.getAttribute(named[0]) : textInside(element))?.trim();
@@ -48,12 +51,15 @@ export async function read(element) {
     if (own !== null) address.searchParams.set(parameter, own.trim());
   }
   address.searchParams.set("view", "embed");
+  // The playground says so if one of these resembles a name that it knows.
+  const unknown = element.getAttributeNames().filter((name) => !(ATTRIBUTES.includes(name) || name in element || /-|^class$/.test(name)));
+  if (unknown.length > 0) address.searchParams.set("unknown", unknown.join());
   if (element.hasAttribute("controls")) address.searchParams.set("controls", "1");
 
   const inAddress = namesContent(address);
   /** @type {Source} */
   const source = { at: times(element, "at")[0], stops: times(element, "stops"), heading: element.getAttribute("heading")?.trim() || undefined };
-  const captions = Array.from(element.querySelectorAll("[data-at]"), caption);
+  const captions = Array.from(element.querySelectorAll("[data-at], [data-event]"), caption);
   if (captions.length > 0) source.captions = captions;
   if (name === "link" && !inAddress) source.link = value;
   else if (name === "scenario") source.scenario = value;
@@ -80,7 +86,7 @@ export function shelterScript(element) {
  */
 export function withoutContent(address) {
   const plain = new URL(address.pathname + address.search, address);
-  for (const name of [...PARAMETERS, "part", "set", "page", "crash"]) plain.searchParams.delete(name);
+  for (const name of [...PARAMETERS, "part", "set", "page", "crash", "unknown"]) plain.searchParams.delete(name);
   return plain;
 }
 
@@ -119,7 +125,7 @@ function textInside(element) {
 
 /** @param {URL} address */
 function namesContent({ searchParams }) {
-  return ["lesson", "challenge", "practice", "set"].some((name) => searchParams.has(name)) || searchParams.get("page") === "map";
+  return [...MENUS, "lesson", "challenge", "practice", "set"].some((name) => searchParams.has(name)) || searchParams.get("page") === "map";
 }
 
 /**
@@ -147,12 +153,18 @@ function times(element, name) {
 }
 
 /**
- * Returns the time and the text of a caption, which is a child with the attribute `data-at`.
+ * Returns a caption, which is a child with the attribute `data-event` or `data-at`.
  * @param {Element} child
  */
 function caption(child) {
-  const at = milliseconds("data-at", child.getAttribute("data-at")?.trim() ?? "");
-  return { at, text: (child.textContent ?? "").replace(/\s+/g, " ").trim() };
+  const text = (child.textContent ?? "").replace(/\s+/g, " ").trim();
+  if (!child.hasAttribute("data-event")) return { at: milliseconds("data-at", child.getAttribute("data-at")?.trim() ?? ""), text };
+  const [event, beat] = ["data-event", "data-beat"].map((name) => {
+    const value = child.getAttribute(name)?.trim() ?? "1";
+    if (!/^\d+$/.test(value)) throw new Error(words.notANumber(name, value));
+    return Number(value);
+  });
+  return { event, beat, text };
 }
 
 /**

@@ -20,7 +20,7 @@ iframe { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 6p
 .error > p { border-inline-start: 4px solid #c8551b; }
 img { display: none; max-width: 100%; max-height: 100%; margin: auto; }
 .loading img[src] { display: block; opacity: 0.4; }
-.ready > p, .loading[data-figure] > p, .box > .unprinted, .words, slot, ::slotted(:not([data-at])) { display: none; }
+.ready > p, .loading[data-figure] > p, .box > .unprinted, .words, slot, ::slotted(:not([data-at], [data-event])) { display: none; }
 @media print {
   :host { height: auto !important; }
   iframe, .loading > p { display: none; }
@@ -28,11 +28,12 @@ img { display: none; max-width: 100%; max-height: 100%; margin: auto; }
   .words, slot { display: block; font: 10pt/1.35 system-ui, sans-serif; text-align: start; }
   .words :is(p, ul, ol, dl, table) { margin-block: 0.4em; }
   slot { font-size: 0; }
-  ::slotted([data-at]) { font-size: 10pt !important; }
+  ::slotted(:is([data-at], [data-event])) { font-size: 10pt !important; }
+  .box:not([data-figure]) ::slotted(img) { display: block !important; max-width: 100%; margin: auto; }
   .heading { font-weight: bold; }
   table { margin-inline: 1px; border-collapse: collapse; font-size: 8pt; }
   th, td { padding: 2px 4px; border: 1px solid #888; font-weight: normal; text-align: start; }
-  .box:not(.error, [data-figure], [data-words]) > .unprinted { display: block; }
+  .box:not(.error, [data-figure], [data-words], [data-still]) > .unprinted { display: block; }
 }
 @media print and (orientation: portrait) {
   .box img.sideways[src] {
@@ -71,8 +72,15 @@ export class View {
     const unprinted = Object.assign(document.createElement("p"), { className: "unprinted", textContent: words.NOT_PRINTED });
     this.#figure.addEventListener("load", () => turnIfWide(this.#figure));
     this.#box.setAttribute("role", "group");
-    // The slot prints the author's captions.
-    this.#box.append(this.#sentence, unprinted, this.#words, this.#figure, document.createElement("slot"));
+    // The slot prints the author's captions, and the still until there is a figure.
+    const slot = document.createElement("slot");
+    slot.addEventListener("slotchange", () => {
+      const still = host.querySelector(":scope > img");
+      // A lazy image would never load, because it is not displayed.
+      still?.setAttribute("loading", "eager");
+      this.#box.toggleAttribute("data-still", still !== null);
+    });
+    this.#box.append(this.#sentence, unprinted, this.#words, this.#figure, slot);
     this.#root = host.attachShadow({ mode: "open" });
     this.#root.adoptedStyleSheets = [style, this.#size];
     this.#root.append(probe, this.#box);

@@ -7,7 +7,7 @@ export const NO_PAGE = 'The address of the playground is unknown: load embed.js 
 export const FROM_DISK =
   'The playground cannot start from a folder on disk: serve these notes over HTTP, or name its single file as page="…".';
 export const NO_SOURCE =
-  "The element names nothing to show: give it a scenario, link, src or json attribute, since some site generators remove a script inside it.";
+  "The element names nothing to show: give it a protocol, scenario, link, src or json attribute, since some site generators remove a script inside it.";
 export const REMOVED = "The playground was removed from the page.";
 
 /** @param {string} address */
@@ -24,6 +24,12 @@ export const empty = (name) => `The attribute ${name} is empty.`;
  * @param {string} value
  */
 export const notATime = (name, value) => `The attribute ${name} expects milliseconds, such as 3500, not "${value}".`;
+
+/**
+ * @param {string} name
+ * @param {string} value
+ */
+export const notANumber = (name, value) => `The attribute ${name} expects a whole number, not "${value}".`;
 
 /**
  * @param {string} address

@@ -22,8 +22,8 @@ export async function loadCodeFor(remote, command) {
  * @param {Remote} remote
  * @param {Command} command
  */
-function requiredPart(remote, { playground: name, link, file, address, place }) {
-  const minimum = place || LATER_COMMANDS.includes(name) ? PART.embeds : PART.runs;
+function requiredPart(remote, { playground: name, link, file, address, place, captions }) {
+  const minimum = place || captions || LATER_COMMANDS.includes(name) ? PART.embeds : PART.runs;
   const text = link ?? (file instanceof ArrayBuffer || file instanceof Uint8Array ? new TextDecoder().decode(file) : file);
   if (typeof text === "string") return Math.max(minimum, remote.partForText(text));
   return typeof address === "string" ? Math.max(minimum, remote.partForAddress(address)) : minimum;

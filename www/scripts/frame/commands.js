@@ -20,6 +20,7 @@ import { paper } from "./paper.js";
  * @property {() => void} holdItem
  * @property {(heading: string | undefined) => void} setHeading
  * @property {(times: Float64Array, texts: string[]) => void} setCaptions
+ * @property {(events: Uint32Array, beats: Uint8Array, texts: string[]) => void} setStory
  * @property {() => string | undefined} place
  * @property {(place: string) => void} returnTo
  * @property {() => void} beginHere
@@ -41,6 +42,8 @@ import { paper } from "./paper.js";
 
 /** The highest number of an event that the page can be asked for. */
 const LAST_EVENT = 2 ** 32 - 1;
+/** The highest number of a beat among those that end at one event. */
+const LAST_BEAT = 255;
 
 /** Waits until the page has rendered what was just changed. */
 const rendered = () => new Promise((done) => setTimeout(done));
@@ -120,8 +123,12 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
     async open({ link, scenario, file, address, at, stops = [], captions = [], heading, place }) {
       if (!Array.isArray(stops)) throw "stops expects a list of times in milliseconds";
       const times = stops.map((stop) => time("stops", stop)).sort((a, b) => a - b);
-      if (!Array.isArray(captions)) throw "captions expects a list of objects with at and text";
-      const captionTimes = Float64Array.from(captions, (caption) => time("a caption's at", caption?.at));
+      if (!Array.isArray(captions)) throw "captions expects a list of objects with a text, and an event or at";
+      const isStory = captions.some((caption) => caption?.event !== undefined);
+      if (isStory && captions.some((caption) => caption?.at !== undefined)) throw "give all captions an event, or all a time";
+      const captionEvents = Uint32Array.from(isStory ? captions : [], (caption) => whole("a caption's event", caption?.event, LAST_EVENT));
+      const captionBeats = Uint8Array.from(isStory ? captions : [], (caption) => whole("a caption's beat", caption.beat ?? 1, LAST_BEAT));
+      const captionTimes = Float64Array.from(isStory ? [] : captions, (caption) => time("a caption's at", caption?.at));
       const captionTexts = captions.map((caption) => text("a caption", caption.text));
       const opensAt = at === undefined ? captionTimes.slice().sort()[0] : time("at", at);
       if (link !== undefined) remote.openLink(text("link", link));
@@ -134,12 +141,14 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
       height.reset();
       if (remote.status().kind === "run") {
         if (opensAt !== undefined) await seekTime(opensAt);
+        else if (Math.min(...captionEvents) < remote.status().event) await seek(Math.min(...captionEvents));
         remote.beginHere();
         const { ms } = remote.status();
         if (times.length > 0) ownStops = [ms, ...times.filter((stop) => stop > ms)];
       }
-      remote.setCaptions(captionTimes, captionTexts);
+      remote.setCaptions(captionTimes, isStory ? [] : captionTexts);
       remote.setHeading(heading === undefined ? undefined : text("heading", heading));
+      if (isStory) remote.setStory(captionEvents, captionBeats, captionTexts);
       remote.holdItem();
       if (place) await returnTo(/** @type {Place} */ (place));
     },
@@ -209,6 +218,16 @@ function time(name, value) {
 function text(name, value) {
   if (typeof value === "string") return value;
   throw `${name} expects a text`;
+}
+
+/**
+ * @param {string} name
+ * @param {unknown} value
+ * @param {number} max
+ */
+function whole(name, value, max) {
+  if (Number.isInteger(value) && Number(value) >= 0 && Number(value) <= max) return Number(value);
+  throw `${name} expects a whole number up to ${max}`;
 }
 
 /** @param {unknown} file */

@@ -17,14 +17,15 @@
 /**
  * What `open` opens. Without a `link`, a `scenario`, a `file` or an `address`, the present run stays.
  * @typedef {object} Source
- * @property {string} [address] The address of a lesson, a challenge, a practice question or the map, from its `?` on.
+ * @property {string} [address] The address of a lesson, a challenge, a practice question, the map or choices, from its `?` on.
  * @property {string} [link]
  * @property {string} [scenario] The name of a scenario that comes with the playground.
  * @property {string | ArrayBuffer} [file] The content of a scenario, a lesson or a challenge.
  * @property {string} [heading] The heading of a run.
  * @property {number} [at] The virtual time at which the run opens, ms.
  * @property {number[]} [stops] The virtual times at which `next` and `previous` stop, ms.
- * @property {Array<{at: number, text: string}>} [captions] The author's texts, each with the virtual time at which the run stops for it, ms.
+ * @property {Array<{event?: number, beat?: number, at?: number, text: string}>} [captions] The author's texts, each with the event or the
+ *   virtual time (ms) at which the run stops for it.
  * @property {Place} [place] Where the visitor has left the same content.
  */
 

@@ -5,8 +5,8 @@ mod file;
 mod narration;
 mod plain;
 
+pub use consensus_simulation::scenario::narration::{Narration, Stop};
 pub use file::{Deck, DeckEntry, Slide};
-pub use narration::{Narration, Stop};
 pub use plain::{Definition, PlainSlide};
 
 use super::error::DocumentError;
@@ -41,7 +41,7 @@ impl Run {
         let (_, encoded) = link.rsplit_once("&narration=")?;
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(encoded.trim_end()).ok()?;
         let json = json::parse(&bytes).ok()?;
-        Narration::read(&Object::raw(&json, &Path::Root("the slide")).ok()?).ok()
+        narration::read(&Object::raw(&json, &Path::Root("the slide")).ok()?).ok()
     }
 
     fn from_link(text: &str) -> Result<Run, DocumentError> {

@@ -100,8 +100,8 @@ impl Story {
                 next += 1;
             }
             let Some(mut beat) = story.get(next).cloned() else { break };
-            // If several stops fall into one beat, only the first counts.
-            if chosen.last().is_none_or(|(index, _)| *index < next) {
+            // If several stops fall into one beat, only the first and those with a text count.
+            if !stop.text.is_empty() || chosen.last().is_none_or(|(index, _)| *index < next) {
                 beat.repeats = false;
                 if !stop.text.is_empty() {
                     beat.own_words = true;

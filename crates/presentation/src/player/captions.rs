@@ -14,6 +14,15 @@ pub struct Caption {
     pub text: String,
 }
 
+/// The caption that a reader sees, whether it belongs to a time or to a [story](super::story).
+#[derive(Clone, Copy)]
+pub(super) struct ShownCaption<'a> {
+    /// Its number, from 1. It is 0 before the first caption.
+    pub number: usize,
+    pub count: usize,
+    pub text: &'a str,
+}
+
 /// The captions of a run.
 pub(super) struct Captions {
     /// The run for which they were written.
@@ -23,9 +32,17 @@ pub(super) struct Captions {
 }
 
 impl Player {
-    /// Gives the current run these captions. They also apply when that run is opened again.
+    /// Gives the current run these captions. They also apply when that run is opened again. Captions with the same
+    /// time are joined.
     pub fn set_captions(&mut self, mut list: Vec<Caption>) {
         list.compact_sort_by_key(|caption| caption.at_us);
+        list.dedup_by(|later, earlier| {
+            let is_simultaneous = later.at_us == earlier.at_us;
+            if is_simultaneous {
+                earlier.text = format!("{} {}", earlier.text, later.text);
+            }
+            is_simultaneous
+        });
         self.captions = Some(Rc::new(Captions { recording: self.recording(), list }));
     }
 
@@ -100,15 +117,39 @@ impl Player {
         self.shown = self.shown.max(at_us as f64);
     }
 
-    /// Replaces the generated text by the latest caption and its number.
-    pub(super) fn show_authors_caption(&self, headline: &mut Headline) {
-        let captions = self.captions();
-        let scenario = self.session.scenario();
-        let reached = self.reached_captions();
+    /// Returns whether an author's captions, of either kind, replace the generated text.
+    pub fn has_captions(&self) -> bool {
+        self.shown_caption().is_some()
+    }
+
+    /// Pauses, and goes to the author's last caption, if there is one.
+    pub fn show_last_caption(&mut self) {
+        if let Some(last) = self.captions().last() {
+            self.show_caption_at(last.at_us);
+        } else if self.story().is_some() {
+            self.last_stop();
+        }
+    }
+
+    pub(super) fn shown_caption(&self) -> Option<ShownCaption<'_>> {
+        let count = self.captions().len();
+        if count == 0 {
+            return self.story_caption();
+        }
         let text = self.caption().map_or("", |caption| &caption.text);
-        let number =
-            if reached > 0 && captions.len() > 1 { format!("{reached}/{}", captions.len()) } else { String::new() };
-        let heading = if scenario.title.is_empty() { scenario.protocol.title } else { &scenario.title };
+        Some(ShownCaption { number: self.reached_captions(), count, text })
+    }
+
+    /// Replaces the generated text by a caption and its number.
+    pub(super) fn show_authors_caption(
+        &self,
+        ShownCaption { number, count, text }: ShownCaption<'_>,
+        headline: &mut Headline,
+    ) {
+        let scenario = self.session.scenario();
+        let number = if number > 0 && count > 1 { format!("{number}/{count}") } else { String::new() };
+        let headings = [self.story().map_or("", |story| &story.caption), &scenario.title];
+        let heading = headings.into_iter().find(|heading| !heading.is_empty()).unwrap_or(scenario.protocol.title);
         *headline = Headline {
             heading: heading.to_owned(),
             title: number,

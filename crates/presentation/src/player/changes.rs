@@ -36,6 +36,8 @@ pub(super) struct ChangeLog {
     pub linked_omissions: Option<String>,
     /// The replay that will replace the run once it has caught up with it.
     pub pending: Option<Box<PendingReplay>>,
+    /// The number of events at which a run from the menus has opened.
+    opened_at: Option<u32>,
 }
 
 /// Interventions that are undone together.
@@ -223,15 +225,30 @@ impl Player {
         std::iter::once(self.session.scenario()).chain(replaced)
     }
 
-    /// Starts a run, and skips its uneventful beginning unless the scenario sets its own opening time.
+    /// Returns whether a run from the menus, or lanes, are still at the moment at which they have opened.
+    pub fn is_at_opening(&self) -> bool {
+        match self.before_first_fault_in_lanes() {
+            Some(at_us) => self.shown() == at_us,
+            None => self.changes.opened_at == Some(self.session.world().events()),
+        }
+    }
+
+    /// Works like [`Player::start_chosen`], and narrates a first election.
     fn start_at_opening(&mut self, scenario: &Scenario) -> Result<(), StartError> {
+        self.start_chosen(scenario)?;
+        self.narrate_first_election();
+        Ok(())
+    }
+
+    /// Starts a run, and skips its uneventful beginning unless the scenario sets its own opening time.
+    pub fn start_chosen(&mut self, scenario: &Scenario) -> Result<(), StartError> {
         self.start(scenario)?;
         if *scenario == setup::opening() {
             self.run_to(OPENING_US);
         } else if scenario.opens_at_us.is_none() && !restart::is_authored(scenario) {
             self.skip_beginning();
         }
-        self.narrate_first_election();
+        self.changes.opened_at = Some(self.session.world().events());
         Ok(())
     }
 }

@@ -31,7 +31,7 @@ impl Player {
             Some(_) => CommandView::default(),
         };
         // A client reports on its command in generated text.
-        if !self.captions().is_empty() {
+        if self.has_captions() {
             commands.client = None;
         }
         self.commands = Rc::new(commands);

@@ -3,7 +3,9 @@
 use super::Player;
 use consensus_engine::session::Session;
 use consensus_narration::headline::Headline;
-use consensus_simulation::scenario::{Recording, link};
+use consensus_narration::moment;
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::scenario::Recording;
 use consensus_simulation::simulation::World;
 use consensus_views::setup::restart;
 
@@ -32,15 +34,29 @@ fn has_steps_left(session: &Session) -> bool {
     world.next_step() < world.scenario().script.len() || world.interventions().len() < session.interventions().len()
 }
 
-/// Returns a link to the moment just before the run's first fault, if it has one. The link keeps all faults.
-pub fn link_before_first_fault(player: &Player) -> Option<String> {
+/// Returns the run at the moment before its author's first action or its first fault, with all that follows. A run
+/// with neither, and a scenario that an author has written, begin where they open.
+pub fn before_first_action(player: &Player) -> Result<Recording, SettingsError> {
     if let Some(at_us) = player.before_first_fault_in_lanes() {
-        return link::try_encode(&Recording { left_at_us: Some(at_us), ..player.recording() }).ok();
+        return Ok(Recording { left_at_us: Some(at_us), ..player.recording() });
     }
-    let at_us = restart::before_first_fault(player.session.head())?;
-    let mut session = Session::open(Recording { cursor: Some(0), ..player.session.recording() }).ok()?;
-    session.advance(at_us);
-    link::try_encode(&Recording { left_at_us: Some(at_us), ..session.recording() }).ok()
+    let recording = player.session.recording();
+    let first_action = recording.interventions.first().map(|intervention| intervention.event as u32);
+    let is_as_authored = restart::is_authored(&recording.scenario) && first_action.is_none();
+    let before_fault_us = if is_as_authored { None } else { restart::before_first_fault(player.session.head()) };
+    let mut session = Session::open(Recording { cursor: Some(0), ..recording })?;
+    session.start_nodes();
+    match (before_fault_us, first_action) {
+        (Some(at_us), _) => session.advance(at_us),
+        (None, Some(event)) => session.seek(event),
+        (None, None) => moment::open(&mut session),
+    }
+    if let Some(event) = first_action
+        && event < session.world().events()
+    {
+        session.seek(event);
+    }
+    Ok(session.recording())
 }
 
 /// Plays a copy of the run until its last fault has had its effect, or until a guarantee is violated. Returns `None` if

@@ -25,6 +25,7 @@ mod replay;
 pub mod scene;
 mod stall;
 mod stops;
+mod story;
 pub mod take_over;
 mod task;
 mod watch;
@@ -35,7 +36,7 @@ pub use error::StartError;
 pub use announcer::{Announcement, Announcer};
 pub use captions::Caption;
 pub use dials::{begin_turn, dials, end_drag, turn_dial};
-pub use embedding::{figure_headline, link_before_first_fault, outcome};
+pub use embedding::{before_first_action, figure_headline, outcome};
 pub use narrator::BeatBookmark;
 pub use planning::Planning;
 pub use stall::{continue_examining_stall, is_examining_stall};
@@ -246,13 +247,11 @@ impl Player {
         if let Some(beat) = self.narrated_beats().last() {
             Rc::make_mut(&mut view.headline).show_beat(beat);
         }
-        if !self.captions().is_empty() {
-            self.show_authors_caption(Rc::make_mut(&mut view.headline));
-            if self.next_caption_us().is_none() && !playing {
-                let clock = Rc::make_mut(&mut view.clock);
-                clock.over = true;
-                clock.by_hand = false;
-            }
+        if let Some(caption) = self.shown_caption() {
+            self.show_authors_caption(caption, Rc::make_mut(&mut view.headline));
+            let clock = Rc::make_mut(&mut view.clock);
+            clock.over = caption.number == caption.count && !playing;
+            clock.by_hand = false;
         }
         if self.lanes.is_none() {
             self.fit_logs_to_text(&mut view);
@@ -306,6 +305,7 @@ impl Player {
         let left_at = recording.left_at_us;
         let lanes = Lanes::of(&recording, self)?;
         let unrepeated = recording.unrepeated.clone();
+        let story = recording.story.clone();
         self.replace(Session::open(recording)?);
         self.changes.linked_omissions = unrepeated;
         if let Some(left_at) = left_at {
@@ -313,6 +313,7 @@ impl Player {
         }
         self.pause();
         lanes.into_iter().for_each(|lanes| self.install(lanes));
+        story.into_iter().for_each(|story| self.set_story(story));
         Ok(())
     }
 
@@ -400,6 +401,9 @@ impl Player {
     pub fn toggle(&mut self) {
         if self.playing() {
             return self.pause();
+        }
+        if self.story().is_some() {
+            return self.play_story();
         }
         if let Some(first) = self.captions().first().map(|caption| caption.at_us)
             && self.next_caption_us().is_none()
@@ -510,6 +514,7 @@ impl Player {
             left_at_us: needs_time.then_some(shown),
             side_by_side: self.side_by_side().cloned(),
             unrepeated: changes::omitted_faults(self),
+            story: self.shared_story(),
             ..recording
         }
     }

@@ -214,8 +214,8 @@ impl Player {
         }
         let cursor = self.session.world().events();
         let is_past = |beat: &Beat| beat.events.end < cursor;
-        if let Some(narration) = self.narration() {
-            let story = Story::of_stops(&self.session, self.beginning(), &narration.stops);
+        if self.narration().is_some() {
+            let story = self.story_from(self.beginning());
             let earlier = story.known().partition_point(is_past);
             let is_at_stop = story.known().get(earlier).is_some_and(|beat| beat.events.end == cursor);
             return Narrator { reached: earlier + usize::from(is_at_stop), ..Narrator::new(story) };
@@ -277,7 +277,7 @@ impl Player {
     /// Pauses, and shows the beat of a bookmark again. Does nothing unless that beat ends at the cursor.
     pub fn return_to_beat(&mut self, BeatBookmark { origin, start, reached }: BeatBookmark) {
         let cursor = self.session.world().events();
-        let mut narrator = Narrator::new(Story::new(&self.session, origin..u32::MAX));
+        let mut narrator = Narrator::new(self.story_from(origin));
         while narrator.story.start() > start {
             narrator.story.prepend(&self.session, narrator.story.start().saturating_sub(LOOKBACK_EVENTS).max(start));
         }
@@ -289,6 +289,14 @@ impl Player {
         }
     }
 
+    /// Returns the author's stops if there are any, and otherwise all beats from the event `start` on.
+    fn story_from(&self, start: u32) -> Story {
+        match self.narration() {
+            Some(narration) => Story::of_stops(&self.session, self.beginning(), &narration.stops),
+            None => Story::new(&self.session, start..u32::MAX),
+        }
+    }
+
     /// Rebuilds the story of a slide up to the first beat that ends at the current event, if there is one.
     pub(super) fn resume_narration(&mut self) {
         if self.lanes.is_some() {
@@ -296,10 +304,7 @@ impl Player {
         }
         let cursor = self.session.world().events();
         let beginning = self.beginning();
-        let mut narrator = Narrator::new(match self.narration() {
-            Some(narration) => Story::of_stops(&self.session, beginning, &narration.stops),
-            None => Story::new(&self.session, beginning..u32::MAX),
-        });
+        let mut narrator = Narrator::new(self.story_from(beginning));
         while narrator.current_beat().map_or(beginning, |beat| beat.events.end) < cursor
             && narrator.story.get(narrator.reached).is_some_and(|beat| !beat.repeats)
         {

@@ -23,7 +23,9 @@ pub(super) struct SlideState {
     /// Whether the run is a slide or has been moved by stops. The scenario's hint then appears only at the beginning.
     pub presented: bool,
     /// The narration of the slide, and the interventions of the run for which it was written.
-    narrated: Option<(Narration, Vec<Intervention>)>,
+    pub narrated: Option<(Narration, Vec<Intervention>)>,
+    /// Whether that narration is a [shared story](super::story).
+    pub is_shared: bool,
 }
 
 impl Player {
@@ -63,12 +65,15 @@ impl Player {
     }
 
     /// Sets the beginning of the slide to the moment after `event` events.
-    fn begin_at(&mut self, event: u32) {
+    pub(super) fn begin_at(&mut self, event: u32) {
         self.slide.beginning = event;
     }
 
-    /// Sets the beginning of the slide to the current event.
+    /// Sets the beginning of the slide to the current event. A shared story keeps its own beginning.
     pub fn begin_here(&mut self) {
+        if self.slide.is_shared {
+            return;
+        }
         self.begin_at(self.session.world().events());
         self.begin_lanes_at(self.shown());
     }
@@ -78,6 +83,7 @@ impl Player {
         let (Run::Link(text), Some(narration)) = (&slide.run, &slide.narration) else { return };
         self.slide.narrated =
             link::decode(text).ok().map(|(recording, _)| (narration.clone(), recording.interventions));
+        self.slide.is_shared = false;
     }
 
     /// Returns the narration of the slide, unless its run has been changed.

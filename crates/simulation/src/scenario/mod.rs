@@ -28,6 +28,7 @@ pub mod link_text;
 mod link_v1;
 mod loader;
 mod names;
+pub mod narration;
 mod node_name;
 pub mod parse;
 pub mod preset;

@@ -11,6 +11,7 @@ use super::format::{Clients, Disk, Links, Model, Network, Scenario, Scheduler, S
 use super::json::{self, Path, unsigned};
 use super::loader::Lookup;
 use super::names::Names;
+use super::narration::SharedStory;
 use super::preset::Preset;
 use super::recording::{Action, Recording};
 use super::side_by_side::SideBySide;
@@ -18,6 +19,7 @@ use super::{hidden_variant, loader, script};
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{MAX_NODES, Setting, SettingKind, SettingValue};
 use consensus_protocols::protocols::registry;
+use serde::Deserialize;
 use serde_json::Value;
 
 const DEFAULT_SEED: u64 = 1;
@@ -52,6 +54,13 @@ pub(super) const MODELS: &[(&str, Model)] = &[
     ("asynchronous", Model::Asynchronous),
 ];
 
+impl Model {
+    /// Returns the model's name in a file or an address.
+    pub fn keyword(self) -> &'static str {
+        keyword_for(MODELS, self)
+    }
+}
+
 pub(super) const SCHEDULERS: &[(&str, Scheduler)] =
     &[("random", Scheduler::Random), ("manual", Scheduler::Manual), ("adversary", Scheduler::Adversary)];
 
@@ -83,7 +92,7 @@ impl Action {
 /// Reads a recording from the decoded JSON of a link.
 pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, ScenarioError> {
     let root = Path::Root("the recording");
-    let fields = ["engine", "scenario", "interventions", "cursor", "left_at_us", "side_by_side", "unrepeated"];
+    let fields = ["engine", "scenario", "interventions", "cursor", "left_at_us", "side_by_side", "unrepeated", "story"];
     let object = Object::open(json, &root, "a recording", &fields)?;
     let engine = object.required("engine", "the version of the engine", |json| unsigned(json, 0, u32::MAX.into()))?;
     let scenario = scenario_of(object.required("scenario", "a scenario", Some)?, lookup)?;
@@ -99,7 +108,17 @@ pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, S
     let read_side_by_side = |json| SideBySide::read(json, &Path::Field(&root, "side_by_side"), &scenario);
     let side_by_side = object.get("side_by_side").map(read_side_by_side).transpose()?;
     let unrepeated = object.optional("unrepeated", "a string", Value::as_str)?.map(str::to_owned);
-    Ok(Recording { scenario, interventions, cursor, left_at_us, side_by_side, unrepeated, engine: engine as u32 })
+    let story = object.optional("story", "a beginning and a narration", |json| SharedStory::deserialize(json).ok())?;
+    Ok(Recording {
+        scenario,
+        interventions,
+        cursor,
+        left_at_us,
+        side_by_side,
+        unrepeated,
+        story,
+        engine: engine as u32,
+    })
 }
 
 /// Reads script steps, and validates them against the nodes and the protocol of `scenario`.

@@ -2,6 +2,7 @@
 //! and how far it was played. It stores no simulation state, because the replay is deterministic.
 
 use super::format::{Scenario, Verb};
+use super::narration::SharedStory;
 use super::side_by_side::SideBySide;
 
 /// The version of the simulation's behaviour. It increases whenever the same recording would produce a different trace.
@@ -22,6 +23,8 @@ pub struct Recording {
     pub side_by_side: Option<SideBySide>,
     /// If the run is a replay, the page's list of the faults that it lacks.
     pub unrepeated: Option<String>,
+    /// The author's captions, if the run is shared as a story.
+    pub story: Option<SharedStory>,
     /// The value of [`ENGINE`] when the recording was made.
     pub engine: u32,
 }
@@ -36,6 +39,7 @@ impl Recording {
             left_at_us: None,
             side_by_side: None,
             unrepeated: None,
+            story: None,
             engine: ENGINE,
         }
     }

@@ -7,7 +7,7 @@ use super::format::{
     Clients, Count, Disk, FixedDelay, Links, Model, Network, Pattern, Scenario, Scheduler, Step, Stop, Verb, bounds,
 };
 use super::names::Names;
-use super::parse::{self, LINKS, MODELS, SCHEDULERS, STATE_MACHINES};
+use super::parse::{self, LINKS, SCHEDULERS, STATE_MACHINES};
 use super::recording::{Action, Intervention, Recording};
 use super::side_by_side::{LaneSetup, SharedAction, SideBySide};
 use super::{json, loader, node_name};
@@ -62,6 +62,9 @@ pub(super) fn recording(recording: &Recording) -> Value {
     if let Some(unrepeated) = &recording.unrepeated {
         json["unrepeated"] = unrepeated.as_str().into();
     }
+    if let Some(story) = &recording.story {
+        json["story"] = json!(story);
+    }
     json
 }
 
@@ -78,7 +81,7 @@ fn side_by_side_to_json(SideBySide { nodes, lanes, actions }: &SideBySide, names
 }
 
 fn lane_to_json(lane: &LaneSetup) -> Value {
-    let mut json = json!({ "protocol": lane.protocol.id, "network": keyword_for(MODELS, lane.model) });
+    let mut json = json!({ "protocol": lane.protocol.id, "network": lane.model.keyword() });
     if lane.variant != "correct" {
         json["variant"] = lane.variant.into();
     }
@@ -184,7 +187,7 @@ fn milliseconds(us: u64) -> Value {
 /// it.
 fn network_to_json(network: &Network) -> Value {
     let mut fields = Map::new();
-    fields.insert("model".to_owned(), json!(keyword_for(MODELS, network.model)));
+    fields.insert("model".to_owned(), json!(network.model.keyword()));
     fields.insert("min_ms".to_owned(), json!(network.min_us / 1000));
     if network.model != Model::Asynchronous || network.delta_us > 0 {
         fields.insert("delta_ms".to_owned(), json!(network.delta_us / 1000));

@@ -58,6 +58,8 @@ pub(crate) fn next_beat(cx: &AppContext) {
             adjacent_slide(&cx.get(), &location, Direction::Forward, Entry::Beginning),
             words::LAST,
         ),
+        // The number of the caption says that it is the last.
+        None if Playback::of(cx).query(Player::has_captions) => {}
         None => notify(cx, conclude_narration(cx)),
     }
 }
@@ -95,6 +97,7 @@ pub(crate) fn previous_beat(cx: &AppContext) {
         Some(location) => {
             show_slide_or_notify(cx, adjacent_slide(&cx.get(), &location, Direction::Back, Entry::End), words::FIRST)
         }
+        None if Playback::of(cx).query(Player::has_captions) => {}
         None => notify(cx, labels::AT_START.to_owned()),
     }
 }

@@ -7,7 +7,9 @@ use super::layout::apply_layout;
 use super::planning::{defer, plan_for, plan_link};
 use crate::browser::navigation::actions::{report_error, set_notice};
 use crate::browser::navigation::error::ActionError;
-use crate::browser::navigation::router::{current_route, open_link, open_screen, save_to_history, write_next_route};
+use crate::browser::navigation::router::{
+    address_bar_route, current_route, open_link, open_screen, save_to_history, write_next_route,
+};
 use crate::browser::navigation::state::{Notice, Screen, ScreenState, WorkbenchStatus};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::{address, dom};
@@ -132,7 +134,7 @@ pub(crate) fn visit_with(cx: &AppContext, open: impl FnOnce() -> Result<(), Acti
     save_to_history(cx);
     suspend_run(cx);
     open()?;
-    write_next_route(&previous, &current_route(cx));
+    write_next_route(&previous, &address_bar_route(cx));
     dom::scroll_to_top();
     Ok(())
 }
@@ -158,8 +160,7 @@ pub(crate) fn run_link(cx: &AppContext) -> Result<String, RecordingError> {
 
 /// Returns the link to the moment that `player` shows. Of `layout`, it keeps only what affects the stage.
 pub(crate) fn link_of(player: &Player, layout: Layout) -> Result<String, RecordingError> {
-    let layout = Layout { perspective: layout.perspective, is_detailed: layout.is_detailed, ..Layout::default() };
-    Ok(Route { run: Some(player.link()?), layout, ..Route::default() }.fragment())
+    Ok(Route { run: Some(player.link()?), layout: layout.of_stage(), ..Route::default() }.fragment())
 }
 
 /// Plays the run, unless the user prefers reduced motion.

@@ -4,6 +4,7 @@ mod adding;
 mod lesson;
 mod list;
 mod slides;
+pub(crate) mod stops;
 
 pub(crate) use adding::{added, ask, buttons};
 pub(crate) use lesson::editor as lesson_editor;

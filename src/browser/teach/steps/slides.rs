@@ -2,18 +2,15 @@
 //!
 //! A slide either plays part of a run or is *plain*, with only text and a table. A run is narrated in steps called
 //! *beats*, and a *stop* is a beat at which the presentation pauses.
-//!
-//! An [`Outline`] lists the beats of a slide's run, and the points at which the slide can begin. Its `stops` method
-//! returns one item per beat up to the slide's end: `[None, Some(0), Some(1)]` plays through the first beat, and pauses
-//! at the other two.
 
 use super::list::PartList;
+use super::stops::{Edit, StopsEditor};
 use crate::browser::library::drafts::{Key, edit_draft};
 use crate::browser::platform::context::AppContext;
 use crate::browser::teach::actions::steps::add_part;
-use crate::browser::teach::draft_field::{Choice, field, fields};
+use crate::browser::teach::draft_field::{Choice, fields};
 use consensus_engine::learning::PlainSlide;
-use consensus_teaching::authoring::steps::slide::{self, Outline, Point};
+use consensus_teaching::authoring::steps::slide::{self, Outline};
 use consensus_teaching::authoring::steps::{SlideError, texts, words};
 use consensus_teaching::authoring::{ADD_PLAIN_SLIDE, Extent, Fields, Kind, SlideFile, new_plain_slide};
 use serde_json::Value;
@@ -53,14 +50,16 @@ pub(super) fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) 
     let link = SlideFile::read(entry).link;
     let outline = use_memo(link.clone(), |_| Outline::of(entry).map(Rc::new));
     let edit_error = use_state(|| None);
-    let replace = Callback::from({
+    let on_edit = Callback::from({
         let json_pointer = format!("/scenarios/{index}");
         let edit_error = edit_error.clone();
-        move |changed: Result<Value, SlideError>| {
-            let result = changed.map(|slide| edit_draft(key, None, |draft| draft.set(&json_pointer, slide)));
-            edit_error.set(result.err());
+        move |Edit { slide, typed_stop }| {
+            let text_field = typed_stop.map(|stop| format!("{json_pointer}/stops/{stop}"));
+            let save = |slide| edit_draft(key, text_field.as_deref(), |draft| draft.set(&json_pointer, slide));
+            edit_error.set(slide.map(save).err());
         }
     });
+    let replace: ReplaceSlide = on_edit.reform(Edit::from);
     if PlainSlide::resembles(entry) {
         return plain_form(key, file, *index, &replace);
     }
@@ -73,13 +72,7 @@ pub(super) fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) 
         }
         Err(error) => html! { <p class="alarm">{ error.to_string() }</p> },
         Ok(outline) if outline.beginnings.is_empty() => html! {},
-        Ok(outline) => html! {
-            <>
-                { range_menus(outline, entry, &replace) }
-                { stop_checkboxes(outline, entry, &replace) }
-                { narration_fields(key, file, *index, outline) }
-            </>
-        },
+        Ok(outline) => html! { <StopsEditor slide={Rc::new(entry.clone())} outline={outline.clone()} {on_edit} /> },
     };
     html! {
         <div class="step-form">
@@ -122,69 +115,5 @@ fn plain_form(key: Key, file: &Value, index: usize, replace: &ReplaceSlide) -> H
                 <div class="slide-fields" data-columns={columns.to_string()}>{ fields(key, file, cells) }</div>
             }
         </div>
-    }
-}
-
-/// Renders the menus that select where in the run the slide begins and ends.
-fn range_menus(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide) -> Html {
-    let labels = |points: &[Point]| points.iter().map(|point| point.label.clone()).collect::<Vec<_>>();
-    let begin = replace.reform({
-        let (outline, slide) = (outline.clone(), slide.clone());
-        move |index: usize| slide::beginning_at(&slide, outline.beginnings[index].event)
-    });
-    let end = replace.reform({
-        let (outline, slide) = (outline.clone(), slide.clone());
-        move |length| Ok(outline.ending_after(&slide, length))
-    });
-    let beginning = outline.beginnings.partition_point(|point| point.event < outline.beginning);
-    let ends = [vec![words::ONE_PICTURE.to_owned()], labels(&outline.beats)].concat();
-    html! {
-        <>
-            <Choice label={words::BEGINS} options={labels(&outline.beginnings)} chosen={beginning} choose={begin} />
-            <Choice label={words::ENDS} options={ends} chosen={outline.stops(slide).len()} choose={end} />
-        </>
-    }
-}
-
-/// Renders a checkbox for each beat that makes it a stop. The last beat is always a stop.
-fn stop_checkboxes(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide) -> Html {
-    let stops = outline.stops(slide);
-    let beat = |(index, stop): (usize, &Option<usize>)| {
-        let onchange = replace.reform({
-            let (outline, slide) = (outline.clone(), slide.clone());
-            move |_: Event| Ok(outline.toggled(&slide, index))
-        });
-        html! {
-            <label>
-                <input type="checkbox" checked={stop.is_some()} disabled={index + 1 == stops.len()} {onchange} />
-                { &outline.beats[index].label }
-            </label>
-        }
-    };
-    html! {
-        if !stops.is_empty() {
-            <fieldset class="slide-stops">
-                <legend>{ words::STOPS }</legend>{ for stops.iter().enumerate().map(beat) }
-            </fieldset>
-        }
-    }
-}
-
-/// Renders a field for the lecturer's own narration at each stop, together with the generated narration.
-fn narration_fields(key: Key, file: &Value, index: usize, outline: &Outline) -> Html {
-    let stops = outline.stops(&slide::slides(file)[index]);
-    let stop_field = |(point, stop): (&Point, &Option<usize>)| {
-        let mut narration = texts::of_stop(index, (*stop)?);
-        narration.label = format!("{} ({})", narration.label, point.label);
-        Some(html! { <>{ field(key, file, &narration) }<small class="soft">{ &point.explanation }</small></> })
-    };
-    html! {
-        if !stops.is_empty() {
-            <details class="step-details">
-                <summary>{ words::OWN_WORDS }</summary>
-                <p class="soft">{ words::OWN_WORDS_NOTE }</p>
-                { for outline.beats.iter().zip(&stops).filter_map(stop_field) }
-            </details>
-        }
     }
 }

@@ -195,7 +195,7 @@ fn a_forged_link_is_rejected_by_the_rules_of_a_file() {
     assert!(kind.starts_with("script[2].match.kind: expected one of "), "{kind}");
     assert_rejected(
         &replaced("\"cursor\":", "\"curser\":"),
-        "curser: unknown field; a recording has engine, scenario, interventions, cursor, left_at_us, side_by_side, unrepeated",
+        "curser: unknown field; a recording has engine, scenario, interventions, cursor, left_at_us, side_by_side, unrepeated, story",
     );
     assert_rejected(&replaced("\"engine\":1,", ""), "engine: missing; expected the version of the engine");
     assert_rejected(

@@ -6,3 +6,4 @@ mod lecturer;
 mod lessons;
 mod questions;
 mod slides;
+mod stories;

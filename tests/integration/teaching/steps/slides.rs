@@ -64,11 +64,10 @@ fn slides_from_random_moments_begin_there_and_stop_at_the_chosen_beats() {
         }
         let outline = Outline::of(&slide).unwrap();
         let length = outline.beats.len().min(random.below(10) as usize);
-        slide = outline.ending_after(&slide, length);
+        slide = outline.with_first_stops(&slide, length);
         (0..length).filter(|_| random.below(3) == 0).for_each(|beat| slide = outline.toggled(&slide, beat));
         let chosen: Vec<_> =
             outline.beats.iter().zip(outline.stops(&slide)).filter(|(_, stop)| stop.is_some()).collect();
-        assert_eq!(outline.stops(&slide).len(), length, "seed {seed}");
         if let Some(last) = slide["stops"].as_array_mut().unwrap().last_mut() {
             last["text"] = json!("My words. All of them.");
         }
@@ -212,7 +211,7 @@ fn a_violation_is_appended_to_the_authors_text() {
     let scenario = library::find("paxos-decide-on-one").unwrap().try_scenario().unwrap();
     let page = player(&scenario);
     let slide = slide::new(page.session(), page.shown()).unwrap();
-    let mut slide = Outline::of(&slide).unwrap().ending_after(&slide, usize::MAX);
+    let mut slide = Outline::of(&slide).unwrap().with_first_stops(&slide, usize::MAX);
     for stop in slide["stops"].as_array_mut().unwrap() {
         stop["text"] = json!("No.");
     }

@@ -93,7 +93,7 @@ pub(crate) struct PlainFile {
 }
 
 /// A beat (a narrated step of a run) at which a slide pauses.
-#[derive(Clone, Copy, PartialEq, PartialOrd, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct StopFile {
     /// The number of events up to the end of the beat.

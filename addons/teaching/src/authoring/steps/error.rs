@@ -2,6 +2,7 @@
 
 use super::words;
 use consensus_engine::learning::DocumentError;
+use consensus_figures::figure::FigureError;
 use consensus_presentation::player::StartError;
 use consensus_protocols::protocol::SettingsError;
 use consensus_simulation::scenario::{RecordingError, ScenarioError};
@@ -48,6 +49,9 @@ pub enum SlideError {
     /// The slide's scenario cannot be started.
     #[error(transparent)]
     Start(#[from] StartError),
+    /// The run cannot be drawn.
+    #[error(transparent)]
+    Figure(#[from] FigureError),
     /// The deck entry does not contain its run.
     #[error("{}", words::IN_ANOTHER_FILE)]
     InAnotherFile,

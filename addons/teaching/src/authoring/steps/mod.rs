@@ -4,6 +4,7 @@
 //! - [`questions`] generates questions about what happens next in the run.
 //! - [`lesson`] adds, reorders and removes steps.
 //! - [`slide`] edits where a slide starts and where it pauses.
+//! - [`story`] turns a slide into a story for course notes.
 //! - `plain` edits slides that have no run.
 //! - [`texts`] lists and validates the editable text fields.
 //!
@@ -27,6 +28,7 @@ mod opening;
 pub(super) mod plain;
 pub mod questions;
 pub mod slide;
+pub mod story;
 pub mod texts;
 pub mod words;
 

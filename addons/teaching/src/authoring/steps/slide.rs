@@ -11,7 +11,7 @@ use crate::authoring::files::{Fields, SlideFile, StopFile};
 use consensus_engine::learning::deck::{Narration, Run};
 use consensus_engine::learning::{Deck, DeckEntry};
 use consensus_engine::session::Session;
-use consensus_narration::beats::{self, Beat, Story};
+use consensus_narration::beats::{self, Beat, BeatClaim, Story};
 use consensus_presentation::lanes;
 use consensus_presentation::player::Player;
 use consensus_presentation::view::ViewOptions;
@@ -19,6 +19,7 @@ use consensus_simulation::scenario::{Recording, RecordingError, Scheduler, link}
 use consensus_simulation::simulation::World;
 use consensus_views::english;
 use serde_json::{Value, json};
+use std::mem::discriminant;
 
 pub use crate::authoring::files::slides;
 
@@ -31,6 +32,8 @@ const LOOKBACK_EVENTS: u32 = 3000;
 const ADVERSARY_LOOKBACK_EVENTS: u32 = 200;
 /// The maximum number of stops that a new slide gets.
 const MAX_INITIAL_STOPS: usize = 8;
+/// The number of characters that a narrow element has room for.
+const CAPTION_CHARS: usize = 110;
 /// The number of the first of the beats that end at one event.
 const FIRST_BEAT: u8 = 1;
 
@@ -40,27 +43,35 @@ pub struct Point {
     /// The number of events up to the end of the beat.
     pub event: u32,
     /// The beat's number, from 1, among those that end at that event.
-    beat: u8,
+    pub(super) beat: u8,
     /// The beat's time and name.
     pub label: String,
-    /// The narration shown below the beat's name.
-    pub explanation: String,
+    /// The beat's title, and its explanation if both fit into a caption.
+    pub caption: String,
+    /// Whether a new story stops here.
+    is_important: bool,
 }
 
 impl Point {
     fn of(beat: &Beat, number: u8, at_us: u64) -> Point {
+        let in_full = format!("{} {}", beat.title(), beat.details());
         Point {
             event: beat.events.end,
             beat: number,
             label: words::point(at_us, &english::upper(&beat.name)),
-            explanation: beat.details().to_owned(),
+            caption: if in_full.chars().count() <= CAPTION_CHARS {
+                in_full.trim_end().to_owned()
+            } else {
+                beat.title()
+            },
+            is_important: false,
         }
     }
 
     /// Creates a point that has a name but no narration, such as the start of the run.
     fn named(world: &World, event: u32, name: &str) -> Point {
         let label = words::point(time_after(world, event), name);
-        Point { event, beat: FIRST_BEAT, label, explanation: String::new() }
+        Point { event, beat: FIRST_BEAT, label, caption: String::new(), is_important: false }
     }
 
     fn stop(&self) -> StopFile {
@@ -72,6 +83,22 @@ impl Point {
 fn time_after(world: &World, event_count: u32) -> u64 {
     let last_event = world.trace().events.get(event_count.saturating_sub(1) as usize);
     last_event.map_or(0, |event| event.at)
+}
+
+/// Returns whether a story needs a beat: a fault, a refusal, a change of leader or a result. Of consecutive commits, it
+/// needs the first. `previous` is the last beat that it needs.
+fn is_important(beat: &Beat, previous: Option<&BeatClaim>) -> bool {
+    use BeatClaim::*;
+    let is_like_previous = previous.is_some_and(|previous| discriminant(previous) == discriminant(&beat.claim));
+    match &beat.claim {
+        Faults(_) | Equivocates { .. } | Violated { .. } | Removed { .. } => true,
+        _ if beat.repeats => false,
+        Leads { .. } | StepsDown { .. } | Recovered { .. } | Delivered { .. } | Applied { .. } => true,
+        TimedOut { .. } | Committed { .. } => !is_like_previous,
+        Answered { answers, .. } => answers.iter().any(|answer| !answer.yes),
+        Folded(fold) => !fold.failed.is_empty(),
+        Sent { .. } | Voted { .. } | CaughtUp { .. } | Lost | Ended => false,
+    }
 }
 
 /// Returns the JSON of a stop without custom text.
@@ -109,22 +136,37 @@ impl Outline {
         Ok(Outline { beginning: session.world().events(), beginnings, beats })
     }
 
-    /// Returns the beats after the cursor, at least as far as `last_stop`.
+    /// Returns the beats after the cursor, at least as far as `last_stop` and the last intervention.
     fn later_beats(session: &Session, last_stop: Option<StopFile>) -> Vec<Point> {
         let beginning = session.world().events();
+        let last_action = session.interventions().last().map(|intervention| intervention.event as u32 + 1);
+        let last_needed = last_stop.max(last_action.map(|event| StopFile { event, beat: FIRST_BEAT }));
+        // Whoever delivers the messages by hand has chosen every step.
+        let is_by_hand = session.world().network().manual()
+            || session.interventions().iter().any(|intervention| intervention.action.takes_over());
         let mut narration = Story::new(session, beginning..u32::MAX);
         let mut beats: Vec<Point> = Vec::new();
+        let mut last_important = None;
+        let mut optional_beats = 0;
         for index in 0.. {
             // A beat is identified by its last event, and its number among the beats that end there.
             let Some((event, number)) = narration.name_of(index) else { break };
-            let point = Point::of(&narration.known()[index], number, narration.time(event.saturating_sub(1)));
-            let covers_stops = beats.last().map(Point::stop) >= last_stop;
-            if covers_stops && (beats.len() >= MAX_LATER_BEATS || narration.known()[index].repeats) {
+            let beat = &narration.known()[index];
+            let is_optional = beats.last().map(Point::stop) >= last_needed;
+            optional_beats += usize::from(is_optional);
+            if is_optional && (optional_beats > MAX_LATER_BEATS || beat.repeats) {
                 break;
             }
-            if event > beginning {
-                beats.push(point);
+            if event <= beginning {
+                continue;
             }
+            let has_last_action = last_action.is_some_and(|action| beat.events.contains(&(action - 1)));
+            let is_chosen = has_last_action || (is_by_hand && !beat.repeats && beat.claim != BeatClaim::Ended);
+            let is_important = is_chosen || is_important(beat, last_important.as_ref());
+            if is_important {
+                last_important = Some(beat.claim.clone());
+            }
+            beats.push(Point { is_important, ..Point::of(beat, number, narration.time(event - 1)) });
         }
         beats
     }
@@ -175,35 +217,52 @@ impl Outline {
         changed
     }
 
-    /// Returns the slide shortened or extended to `length` beats. The last beat and every added beat become stops.
-    pub fn ending_after(&self, slide: &Value, length: usize) -> Value {
-        let old_stops = self.stops(slide);
-        let length = length.min(self.beats.len());
-        self.with_stops(slide, length, |index| {
-            let is_last = index + 1 == length;
-            let is_added = index >= old_stops.len();
-            is_last || is_added || old_stops[index].is_some()
-        })
+    /// Returns the slide with a stop at each of the first `count` beats.
+    pub fn with_first_stops(&self, slide: &Value, count: usize) -> Value {
+        self.with_stops(slide, count.min(self.beats.len()), |_| true)
     }
 
-    /// Returns the slide with the stop at `beat` added or removed. The last stop cannot be removed.
+    /// Returns the slide with a stop at each important beat.
+    pub(super) fn with_important_stops(&self, slide: &Value) -> Value {
+        self.with_stops(slide, self.beats.len(), |index| self.beats[index].is_important)
+    }
+
+    /// Returns the slide with the stop at `beat` added or removed. The slide ends at its last stop.
     pub fn toggled(&self, slide: &Value, beat: usize) -> Value {
         let old_stops = self.stops(slide);
-        self.with_stops(slide, old_stops.len(), |index| {
-            let had_stop = old_stops[index].is_some();
-            let is_last = index + 1 == old_stops.len();
-            if index == beat && !is_last { !had_stop } else { had_stop }
-        })
+        let had_stop = |index: usize| old_stops.get(index).is_some_and(Option::is_some);
+        self.with_stops(slide, self.beats.len(), |index| had_stop(index) != (index == beat))
     }
 }
 
-fn recording(slide: &Value) -> Result<Recording, RecordingError> {
+/// Returns the slide with the author's text at a stop, or without one if `text` is empty.
+pub fn with_stop_text(slide: &Value, stop: usize, text: String) -> Value {
+    let mut changed = slide.clone();
+    if let Some(fields) = changed["stops"][stop].as_object_mut() {
+        if text.is_empty() {
+            fields.shift_remove("text")
+        } else {
+            fields.insert("text".to_owned(), text.into())
+        };
+    }
+    changed
+}
+
+/// Returns a player that has opened `recording`. It shows nothing, so its view and its clock are placeholders.
+pub(super) fn player(recording: Recording) -> Result<Player, SlideError> {
+    let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+    let mut player = Player::new(Session::try_new(recording.scenario.clone())?, options, || 0.0);
+    player.open(recording)?;
+    Ok(player)
+}
+
+pub(super) fn recording(slide: &Value) -> Result<Recording, RecordingError> {
     link::decode(&SlideFile::read(slide).link.unwrap_or_default()).map(|(recording, _)| recording)
 }
 
 /// Returns a caption that is true for any part of the run. Uses the scenario's title only if there are no
 /// interventions, which could make it wrong.
-fn default_caption(session: &Session) -> String {
+pub(super) fn default_caption(session: &Session) -> String {
     let scenario = session.scenario();
     let fits = (1..=Narration::CAPTION_CHARS).contains(&scenario.title.chars().count());
     if fits && session.interventions().is_empty() { scenario.title.clone() } else { words::cluster(scenario) }
@@ -217,7 +276,7 @@ fn at_cursor(session: &Session, shown_us: u64, max_stops: usize) -> Result<Value
     let left_at_us = (shown_us > world.now() && world.ended().is_none()).then_some(shown_us);
     let link = link::try_encode(&Recording { cursor, left_at_us, ..session.recording() })?;
     let slide = json!({ "caption": default_caption(session), "link": link, "stops": [] });
-    Ok(Outline::of(&slide)?.ending_after(&slide, max_stops))
+    Ok(Outline::of(&slide)?.with_first_stops(&slide, max_stops))
 }
 
 /// Creates a slide that begins at the cursor and stops at the next few beats. `shown_us` is the time that the page
@@ -316,7 +375,7 @@ pub fn beginning_at(slide: &Value, event: u32) -> Result<Value, SlideError> {
     let outline = Outline::of(&moved)?;
     let kept = outline.stops(&moved);
     if kept.is_empty() {
-        return Ok(outline.ending_after(&moved, MAX_INITIAL_STOPS));
+        return Ok(outline.with_first_stops(&moved, MAX_INITIAL_STOPS));
     }
     let is_added = |index: usize| outline.beats[index].event <= old_beginning;
     Ok(outline.with_stops(&moved, kept.len(), |index| kept[index].is_some() || is_added(index)))
@@ -350,16 +409,14 @@ pub fn title(entry: &Value) -> String {
 
 /// Converts a deck entry that is only a scenario or a link to a captioned slide that begins at the same point.
 pub fn with_caption(entry: &Value) -> Result<Value, SlideError> {
-    // Use a player only to find where the entry opens. Its view, clock and initial run are placeholders.
-    let options = ViewOptions { columns: 1, details: None, top: 0, perspective: None };
-    let mut player = Player::new(Session::try_new(consensus_views::setup::opening())?, options, || 0.0);
-    match run(entry).ok_or(SlideError::InAnotherFile)? {
-        Run::Scenario(scenario) => player.start(&scenario)?,
-        Run::Link(text) => {
-            let (recording, _) = link::decode(&text)?;
-            player.open(recording)?
+    let mut player = match run(entry).ok_or(SlideError::InAnotherFile)? {
+        Run::Scenario(scenario) => {
+            let mut player = player(Recording { cursor: Some(0), ..Recording::new((*scenario).clone()) })?;
+            player.start(&scenario)?;
+            player
         }
-    }
+        Run::Link(text) => player(link::decode(&text)?.0)?,
+    };
     player.begin_slide();
     let mut slide = at_cursor(player.session(), player.shown(), MAX_LATER_BEATS)?;
 

@@ -180,7 +180,7 @@ pub fn of_slide(deck: &Value, index: usize) -> Vec<Field> {
 }
 
 /// Returns the field for the custom text of a stop, a point at which a slide pauses.
-pub fn of_stop(slide: usize, stop: usize) -> Field {
+fn of_stop(slide: usize, stop: usize) -> Field {
     let pointer = format!("/scenarios/{slide}/stops/{stop}/text");
     Field { optional: true, ..Field::detail(words::own_words(stop), pointer, Narration::TEXT_CHARS) }
 }

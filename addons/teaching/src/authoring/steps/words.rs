@@ -73,14 +73,13 @@ pub(crate) const CAPTION: &str = "Caption";
 pub(crate) const SLIDE_TEXT: &str = "Text below the caption (optional)";
 pub(super) const MEANING: &str = "Meaning";
 pub const BEGINS: &str = "Begins at";
-pub const ENDS: &str = "Ends at";
-pub const ONE_PICTURE: &str = "Its beginning: one picture";
 pub const START: &str = "The start of the run";
 pub(crate) const YOUR_MOMENT: &str = "The moment that you chose";
-pub const STOPS: &str = "The clicker stops at";
-pub const OWN_WORDS: &str = "Your own words for the stops";
-pub const OWN_WORDS_NOTE: &str =
-    "Your words stand below the caption. An empty field keeps the name of the beat and its explanation.";
+pub const STOPS: &str = "Stops at";
+pub const PREVIEW: &str = "Preview";
+pub const PREVIOUS_STOP: &str = "Previous stop";
+pub const NEXT_STOP: &str = "Next stop";
+pub(super) const STILL: &str = "The nodes at the beginning";
 pub const GIVE_CAPTION: &str = "Choose its caption and stops";
 pub(crate) const IN_ANOTHER_FILE: &str = "This slide is in another file, which the browser cannot read from here.";
 pub(crate) const NO_SLIDES: &str = "There is no slide yet. Add one from a run.";
@@ -172,8 +171,13 @@ pub(crate) fn reply_to_choice(index: usize) -> String {
     numbered("Reply to choice", index)
 }
 
-pub(crate) fn own_words(stop: usize) -> String {
+pub fn own_words(stop: usize) -> String {
     numbered("Words for stop", stop)
+}
+
+/// Names the picture of a preview: 0 is the beginning, and `last` the last stop.
+pub fn previewed(index: usize, last: usize) -> String {
+    if index == 0 { "Beginning".to_owned() } else { format!("{index}/{last}") }
 }
 
 pub fn point(at_us: u64, name: &str) -> String {

@@ -1,9 +1,8 @@
 //! Parses the slide deck in a collection, the JSON file that lists a course's material. A slide shows either a
 //! simulated run, optionally with the lecturer's narration, or only text.
 
-use super::narration::Narration;
 use super::plain::PlainSlide;
-use super::{MAX_SLIDES, Run, SLIDES_FIELD};
+use super::{MAX_SLIDES, Narration, Run, SLIDES_FIELD, narration};
 use crate::learning::error::DocumentError;
 use crate::learning::{MAX_COLLECTION_TITLE_CHARS, open_versioned, parse_json, read_array, read_text};
 use consensus_simulation::scenario::fields::{FieldError, Object};
@@ -99,7 +98,7 @@ fn read_narrated_slide(json: &Value, path: &Path<'_>) -> Result<Slide, DocumentE
     let slide = Object::open(json, path, "a slide with a caption", NARRATED_FIELDS)?;
     let text = slide.required("link", "the link of a run", Value::as_str)?;
     let (recording, _) = link::decode(text).map_err(|error| DocumentError::nested(&slide.path_of("link"), error))?;
-    let narration = Narration::read(&slide)?;
+    let narration = narration::read(&slide)?;
     // The slide opens at the link's cursor, or at the end of the run if there is no cursor.
     if narration.stops.first().is_some_and(|first| recording.cursor.is_none_or(|cursor| cursor >= first.event.into())) {
         return Err(slide.expected("stops", "stops after the moment of the link").into());

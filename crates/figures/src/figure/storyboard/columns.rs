@@ -6,6 +6,7 @@
 use super::change::{Change, MAX_NAMED_VALUES};
 use super::snapshot::{DECISION, Entry, Snapshot};
 use super::{Storyboard, words};
+use consensus_views::colour::is_colour_name;
 use consensus_views::english::NO_OP;
 use consensus_views::protocols::picture::Picture;
 use consensus_views::state::run;
@@ -76,7 +77,11 @@ impl Columns {
         let is_log = first.picture == Picture::Lists;
         // A cell shows its epoch alone ("3") if that identifies every entry; 0 means that the epoch is unknown.
         // Otherwise it shows its command, with an epoch tag ("t3") where the epoch matters.
+        // An epoch has a colour of its own, which would contradict a command such as "red".
+        let has_named_colours =
+            snapshots(storyboard).any(|snapshot| snapshot.entries().any(|(.., entry)| is_colour_name(&entry.name)));
         let shows_epochs = first.epoch_identifies_entry()
+            && !has_named_colours
             && epochs.len() > 1
             && !epochs.contains(&0)
             && indices.iter().all(|index| has_one_name_per_epoch(storyboard, *index));

@@ -1,0 +1,68 @@
+//! Turns a run into a story for course notes. The story is edited as a [slide](super::slide), from before the author's
+//! first action on.
+
+use super::slide::{self, Outline};
+use super::{SlideError, words};
+use crate::authoring::files::{Fields, SlideFile};
+use crate::embed_code::{Embed, Still, StoryParts};
+use consensus_engine::session::Session;
+use consensus_figures::figure::{Figure, Request};
+use consensus_presentation::player::{Player, before_first_action, lanes};
+use consensus_simulation::scenario::narration::{Narration, SharedStory, Stop};
+use consensus_simulation::scenario::{Recording, link};
+use serde_json::{Value, json};
+
+/// Returns the slide of the run's story: the one that it came with, or else one that stops at the important beats.
+pub fn draft(player: &Player) -> Result<Value, SlideError> {
+    if let Some(SharedStory { beginning, narration }) = player.shared_story() {
+        let recording = Recording { cursor: Some(beginning.into()), ..player.session().recording() };
+        let mut slide = json!(narration);
+        slide["link"] = link::try_encode(&recording)?.into();
+        return Ok(slide);
+    }
+    let link = link::try_encode(&before_first_action(player)?)?;
+    if player.side_by_side().is_some() {
+        return Ok(json!({ "caption": "", "link": link, "stops": [] }));
+    }
+    let slide = json!({ "caption": slide::default_caption(player.session()), "link": link, "stops": [] });
+    Ok(Outline::of(&slide)?.with_important_stops(&slide))
+}
+
+/// Returns the slide's story. A stop without a text of its own gets that of its beat.
+pub fn of_slide(slide: &Value, outline: &Outline) -> SharedStory {
+    let file = SlideFile::read(slide);
+    let stops = outline.beats.iter().zip(outline.stops(slide)).filter_map(|(point, stop)| {
+        let own_text = file.stops[stop?]["text"].as_str().map(str::trim).filter(|text| !text.is_empty());
+        Some(Stop { event: point.event, beat: point.beat, text: own_text.unwrap_or(&point.caption).to_owned() })
+    });
+    let trimmed = |text: &Option<String>| text.as_deref().unwrap_or_default().trim().to_owned();
+    let narration = Narration { caption: trimmed(&file.caption), text: trimmed(&file.text), stops: stops.collect() };
+    SharedStory { beginning: outline.beginning, narration }
+}
+
+/// Draws the nodes of the slide's run after `event` events, as SVG. Lanes are drawn at the time at which they begin.
+pub fn picture(slide: &Value, event: u32) -> Result<String, SlideError> {
+    let recording = slide::recording(slide)?;
+    if recording.side_by_side.is_some() {
+        return Ok(lanes::figure(&slide::player(recording)?, "")?);
+    }
+    let session = Session::open(Recording { cursor: Some(event.into()), ..recording })?;
+    let request = Request { title: Some(String::new()), ..Request::default() };
+    Ok(Figure::try_of(&session, session.world().now(), &request)?.svg())
+}
+
+/// Returns what puts the slide's story into course notes. Without a stop, that is only its run and its heading.
+pub fn embed(slide: &Value, story: SharedStory) -> Result<Embed, SlideError> {
+    let run = SlideFile::read(slide).link.unwrap_or_default();
+    let heading = story.narration.caption.clone();
+    let last_stop = story.narration.stops.last();
+    let event = last_stop.map_or(story.beginning, |stop| stop.event);
+    let description = last_stop.map_or(words::STILL, |stop| &stop.text).to_owned();
+    // A cluster that is too large to draw still makes a story.
+    let still = picture(slide, event).ok().map(|svg| Still { svg, description });
+    if last_stop.is_none() {
+        return Ok(Embed { heading, still, ..Embed::of_link(run) });
+    }
+    let link = link::try_encode(&Recording { story: Some(story.clone()), ..slide::recording(slide)? })?;
+    Ok(Embed { heading, still, story: Some(StoryParts { run, story }), ..Embed::of_link(link) })
+}

@@ -1,0 +1,127 @@
+//! The editor for where a slide or a shared story begins, the beats at which it stops, and their texts.
+
+use crate::browser::play::figure::svg_data_url;
+use crate::browser::teach::draft_field::Choice;
+use crate::browser::widgets::field::{Content, TextField};
+use consensus_engine::learning::deck::{Narration, Stop};
+use consensus_teaching::authoring::steps::slide::{self, Outline, Point};
+use consensus_teaching::authoring::steps::{SlideError, story, words};
+use serde_json::Value;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The result of one change in the editor.
+pub(crate) struct Edit {
+    pub slide: Result<Value, SlideError>,
+    /// The index of the stop whose text is being typed.
+    pub typed_stop: Option<usize>,
+}
+
+impl From<Result<Value, SlideError>> for Edit {
+    fn from(slide: Result<Value, SlideError>) -> Edit {
+        Edit { slide, typed_stop: None }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct StopsEditorProps {
+    pub slide: Rc<Value>,
+    pub outline: Rc<Outline>,
+    pub on_edit: Callback<Edit>,
+}
+
+/// Renders the beats with a checkbox each, beside a preview of the stop whose text has the focus.
+#[component]
+pub(crate) fn StopsEditor(StopsEditorProps { slide, outline, on_edit }: &StopsEditorProps) -> Html {
+    // The preview counts the beginning as 0, and the stops from 1.
+    let previewed = use_state_eq(|| 0_usize);
+    let stops = outline.stops(slide);
+    let row = |(index, point): (usize, &Point)| {
+        let stop = stops.get(index).copied().flatten();
+        let onchange = on_edit.reform({
+            let (outline, slide) = (outline.clone(), slide.clone());
+            move |_: Event| Ok(outline.toggled(&slide, index)).into()
+        });
+        html! {
+            <li key={index}>
+                <label><input type="checkbox" checked={stop.is_some()} {onchange} />{ &point.label }</label>
+                if let Some(stop) = stop {
+                    { text_field(slide, stop, point, on_edit, previewed.setter()) }
+                }
+            </li>
+        }
+    };
+    let beginnings = Vec::from_iter(outline.beginnings.iter().map(|point| point.label.clone()));
+    let beginning = outline.beginnings.partition_point(|point| point.event < outline.beginning);
+    let begin = on_edit.reform({
+        let (outline, slide) = (outline.clone(), slide.clone());
+        move |index: usize| slide::beginning_at(&slide, outline.beginnings[index].event).into()
+    });
+    html! {
+        <>
+            <Choice label={words::BEGINS} options={beginnings} chosen={beginning} choose={begin} />
+            <div class="stops-editor">
+                <fieldset class="slide-stops">
+                    <legend>{ words::STOPS }</legend>
+                    <ol>{ for outline.beats.iter().enumerate().map(row) }</ol>
+                </fieldset>
+                <Preview slide={slide.clone()} outline={outline.clone()} index={*previewed}
+                    show={Callback::from(move |index| previewed.set(index))} />
+            </div>
+        </>
+    }
+}
+
+fn text_field(
+    slide: &Rc<Value>,
+    stop: usize,
+    point: &Point,
+    on_edit: &Callback<Edit>,
+    preview: UseStateSetter<usize>,
+) -> Html {
+    let value = slide["stops"][stop]["text"].as_str().unwrap_or_default().to_owned();
+    let slide = slide.clone();
+    let on_change = on_edit
+        .reform(move |text| Edit { slide: Ok(slide::with_stop_text(&slide, stop, text)), typed_stop: Some(stop) });
+    html! {
+        <div onfocusin={move |_| preview.set(stop + 1)}>
+            <TextField class="draft-field" label={words::own_words(stop)} {value} placeholder={point.caption.clone()}
+                content={Content::Paragraph(2)} max_chars={Narration::TEXT_CHARS} {on_change} />
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct PreviewProps {
+    slide: Rc<Value>,
+    outline: Rc<Outline>,
+    index: usize,
+    show: Callback<usize>,
+}
+
+#[component]
+fn Preview(PreviewProps { slide, outline, index, show }: &PreviewProps) -> Html {
+    let Narration { text, mut stops, .. } = story::of_slide(slide, outline).narration;
+    stops.insert(0, Stop { event: outline.beginning, beat: 1, text });
+    let last = stops.len() - 1;
+    let index = last.min(*index);
+    let Stop { event, text, .. } = &stops[index];
+    let picture = use_memo((slide["link"].clone(), *event), |(_, event)| {
+        story::picture(slide, *event).map(|svg| AttrValue::from(svg_data_url(&svg)))
+    });
+    html! {
+        <figure class="stop-preview" aria-label={words::PREVIEW} data-previewed={event.to_string()}>
+            { match &*picture {
+                Ok(source) => html! { <img alt={words::PREVIEW} src={source} /> },
+                Err(error) => html! { <p class="soft">{ error.to_string() }</p> },
+            } }
+            <figcaption>
+                <button type="button" class="icon" aria-label={words::PREVIOUS_STOP}
+                    onclick={show.reform(move |_| index.saturating_sub(1))}>{ "‹" }</button>
+                <p role="status"><b>{ words::previewed(index, last) }</b>{ " " }{ text }</p>
+                <button type="button" class="icon" aria-label={words::NEXT_STOP}
+                    onclick={show.reform(move |_| last.min(index + 1))}>{ "›" }</button>
+            </figcaption>
+        </figure>
+    }
+}

@@ -1,0 +1,133 @@
+//! Shares runs as stories, and plays them as a reader does.
+
+use super::lecturer::{at_some_moment, player};
+use consensus_presentation::player::{Player, before_first_action};
+use consensus_protocols::protocol::NodeId;
+use consensus_simulation::scenario::narration::{SharedStory, Stop};
+use consensus_simulation::scenario::{Action, Recording, Verb, link};
+use consensus_teaching::authoring::steps::slide::{self, Outline};
+use consensus_teaching::authoring::steps::story;
+use consensus_teaching::embed_code::Embed;
+use consensus_views::setup;
+use serde_json::Value;
+use test_support::cases::cases;
+use test_support::effort::TestEffort;
+
+fn open(recording: Recording) -> Player {
+    let mut reader = player(&setup::opening());
+    reader.open(recording).unwrap();
+    reader
+}
+
+fn open_link(text: &str) -> Player {
+    open(link::decode(text).unwrap().0)
+}
+
+fn by_hand() -> Player {
+    open_link(include_str!("vr-by-hand.link"))
+}
+
+fn share(slide: &Value) -> (SharedStory, Embed) {
+    let story = story::of_slide(slide, &Outline::of(slide).unwrap());
+    (story.clone(), story::embed(slide, story).unwrap())
+}
+
+/// Presses Play, and waits until playback stops.
+fn play(reader: &mut Player) {
+    reader.toggle();
+    for frame in 0..20_000 {
+        reader.advance(f64::from(frame * 16));
+        if !reader.playing() {
+            return;
+        }
+    }
+    panic!("playback does not stop");
+}
+
+fn state(player: &Player) -> (u32, u64) {
+    let world = player.session().world();
+    (world.events(), world.trace().hash())
+}
+
+#[test]
+fn each_caption_of_a_random_run_appears_in_the_authors_state_at_its_event() {
+    let effort = TestEffort::new(60, 300);
+    let (mut captions, mut simultaneous) = (0, 0);
+    for case in cases(effort.seeds()) {
+        let (mut author, seed) = (at_some_moment(case), case.seed);
+        let mut draft = story::draft(&author).unwrap();
+        for stop in 0..draft["stops"].as_array().unwrap().len() {
+            draft = slide::with_stop_text(&draft, stop, format!("Caption {stop}"));
+        }
+        let (story, embed) = share(&draft);
+        let mut reader = open_link(&embed.link);
+        assert!(reader.session().world().interventions().is_empty(), "seed {seed}: it opens after an action");
+        let mut last_us = None;
+        for (index, Stop { event, .. }) in story.narration.stops.iter().enumerate() {
+            play(&mut reader);
+            author.jump_to_event(*event);
+            assert_eq!(state(&reader), state(&author), "seed {seed}");
+            assert_eq!(reader.view().headline.detail, format!("Caption {index}"), "seed {seed}");
+            simultaneous += usize::from(last_us.replace(reader.shown()) == Some(reader.shown()));
+            captions += 1;
+        }
+        if reader.has_captions() {
+            assert!(reader.view().clock.over && !reader.next_beat(), "seed {seed}");
+            play(&mut reader);
+            assert_eq!(state(&reader).0, story.beginning, "seed {seed}: it begins again");
+        }
+    }
+    assert!(captions > effort.scaled(100) && simultaneous > effort.scaled(10), "{captions} {simultaneous}");
+}
+
+#[test]
+fn play_and_next_repeat_a_story_by_hand_with_and_without_captions() {
+    let author = by_hand();
+    let actions = author.session().interventions();
+    let (_, embed) = share(&story::draft(&author).unwrap());
+    let without_captions = || open(before_first_action(&author).unwrap());
+    for mut reader in [open_link(&embed.link), without_captions()] {
+        assert!(reader.session().world().interventions().is_empty());
+        while reader.next_beat() {}
+        assert_eq!(reader.session().world().interventions(), actions);
+    }
+    let mut reader = without_captions();
+    play(&mut reader);
+    assert_eq!(reader.session().world().interventions(), actions);
+}
+
+#[test]
+fn the_story_of_a_crash_has_its_turning_points_and_can_be_edited_again() {
+    let mut author = player(&setup::opening());
+    author.run_to(setup::OPENING_US);
+    author.act(Action::Step(Verb::Crash { node: NodeId(2) }));
+    author.run_to(20_000_000);
+    let draft = story::draft(&author).unwrap();
+    let (story, embed) = share(&slide::with_stop_text(&draft, 0, "<b>n2</b> & \"more\"".to_owned()));
+    let texts = Vec::from_iter(story.narration.stops.iter().map(|stop| stop.text.as_str()));
+    let has = |word: &str| texts.iter().any(|text| text.contains(word));
+    assert!(texts.len() <= 6 && has("times out") && has("lead") && has("commit"), "{texts:?}");
+    assert!(embed.element("site").contains(">&lt;b&gt;n2&lt;/b&gt; &amp; \"more\"</p>"));
+
+    let mut reader = open_link(&embed.link);
+    reader.next_stop();
+    assert_eq!(share(&story::draft(&open_link(&reader.link().unwrap())).unwrap()).0, story);
+    reader.act(Action::Step(Verb::Crash { node: NodeId(0) }));
+    assert!(!reader.has_captions() && reader.recording().story.is_none());
+}
+
+#[test]
+fn captions_that_are_written_by_hand_all_appear_and_none_before_its_event() {
+    let mut reader = player(&setup::opening());
+    reader.run_to(setup::OPENING_US);
+    let start = state(&reader).0;
+    let stops = [0, 2, 1, 1, 40].map(|later| Stop { event: start + later, beat: 1, text: format!("{later}") });
+    reader.begin_story(String::new(), stops.into());
+    let mut shown = vec![reader.view().headline.detail.clone()];
+    while reader.next_stop() {
+        let text = reader.view().headline.detail.clone();
+        assert!(state(&reader).0 >= start + text.parse::<u32>().unwrap());
+        shown.push(text);
+    }
+    assert_eq!(shown, ["0", "1", "1", "2", "40"]);
+}
