@@ -26,10 +26,10 @@ pub(crate) fn embedded_figure(
     let mut player = player.snapshot();
     let story_heading = player.story().map(|story| story.caption.clone()).filter(|heading| !heading.is_empty());
     let title = title.or_else(|| state.heading.clone()).or(story_heading);
-    let has_captions = player.has_captions();
-    player.show_last_caption();
+    let has_stops = player.has_captions() || player.side_by_side().is_some();
+    player.show_last_stop();
     player.set_options(|options| options.perspective = layout.perspective);
-    if has_captions {
+    if has_stops {
         return figure(&player, Request { title, ..Request::default() });
     }
     best_figure(&player, outcome(&player), title)

@@ -122,11 +122,11 @@ impl Player {
         self.shown_caption().is_some()
     }
 
-    /// Pauses, and goes to the author's last caption, if there is one.
-    pub fn show_last_caption(&mut self) {
+    /// Pauses, and goes to the author's last caption, or else to the outcome of lanes. Any other run stays.
+    pub fn show_last_stop(&mut self) {
         if let Some(last) = self.captions().last() {
             self.show_caption_at(last.at_us);
-        } else if self.story().is_some() {
+        } else if self.story().is_some() || self.lanes.is_some() {
             self.last_stop();
         }
     }

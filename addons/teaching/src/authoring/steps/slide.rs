@@ -190,7 +190,7 @@ impl Outline {
         if start == run_start {
             beginnings.insert(0, Point::named(world, start, words::START));
         }
-        beginnings.push(Point::named(world, beginning, words::YOUR_MOMENT));
+        beginnings.push(Point::named(world, beginning, words::PRESENT_BEGINNING));
         beginnings
     }
 

@@ -40,11 +40,13 @@ pub fn of_slide(slide: &Value, outline: &Outline) -> SharedStory {
     SharedStory { beginning: outline.beginning, narration }
 }
 
-/// Draws the nodes of the slide's run after `event` events, as SVG. Lanes are drawn at the time at which they begin.
+/// Draws the nodes of the slide's run after `event` events, as SVG. Lanes are drawn at their outcome.
 pub fn picture(slide: &Value, event: u32) -> Result<String, SlideError> {
     let recording = slide::recording(slide)?;
     if recording.side_by_side.is_some() {
-        return Ok(lanes::figure(&slide::player(recording)?, "")?);
+        let mut player = slide::player(recording)?;
+        player.show_last_stop();
+        return Ok(lanes::figure(&player, "")?);
     }
     let session = Session::open(Recording { cursor: Some(event.into()), ..recording })?;
     let request = Request { title: Some(String::new()), ..Request::default() };
