@@ -137,11 +137,11 @@ test("a notebook's helper may write a name, a link or the text of a file as JSON
 });
 
 test("a story that is told by hand and captioned in Share shows the author's state at each caption", async () => {
-  const author = await open(stage, { address: "?protocol=vr&nodes=3", reducedMotion: "reduce" });
+  const author = await open(stage, { address: "?protocol=raft&nodes=3", reducedMotion: "reduce" });
   await author.locator("#take-over").click();
   await author.locator("#start-blank").click();
   const hashes = new Map();
-  for (const control of ["#next-timer", "#deliver-round", "#deliver-round", "#deliver-round"]) {
+  for (const control of ["#next-timer", "#deliver-round", "#deliver-round"]) {
     const before = await moment(author);
     await author.locator(control).click();
     await goesOn(author, before.event);
@@ -149,11 +149,11 @@ test("a story that is told by hand and captioned in Share shows the author's sta
   await button(author, "Share").click();
   const fields = await author.getByLabel("Words for stop").all();
   for (const [index, field] of fields.entries()) await field.fill(`<i>Caption</i> ${index + 1}`);
-  await author.getByLabel("Heading").fill("A view change");
+  await author.getByLabel("Heading").fill("An election");
   await says(author.locator(".stop-preview"), new RegExp(`Caption</i> ${fields.length}`));
   await assertAccessible(author);
   const [html, plainFrame] = await Promise.all(["For course notes", "For Moodle"].map((label) => author.getByLabel(label).inputValue()));
-  assert.match(plainFrame, /^<iframe [^<]* height="560" sandbox="allow-scripts [^"]+" title="A view change"><\/iframe>$/);
+  assert.match(plainFrame, /^<iframe [^<]* height="560" sandbox="allow-scripts [^"]+" title="An election"><\/iframe>$/);
   const events = Array.from(html.matchAll(/data-event="(\d+)"/g), ([, event]) => Number(event));
   assert(events.length === fields.length && events.length > 2, html);
   await press(author, "Escape");
@@ -174,7 +174,7 @@ test("a story that is told by hand and captioned in Share shows the author's sta
   await button(frame, "Next beat").click();
   await drawn(frame);
   assert.equal(await frame.locator(".notice").count(), 0);
-  assert.match(await print(page, "story.pdf"), /A view change.*Caption<\/i> 1/);
+  assert.match(await print(page, "story.pdf"), /An election.*Caption<\/i> 1/);
   assertQuiet(page);
   await page.context().close();
 });

@@ -3,7 +3,7 @@ import { Connection } from "./connection.js";
 import { Distance } from "./distance.js";
 import { compute, giveWayTo, idle } from "./figures.js";
 import { Memory } from "./memory.js";
-import { ATTRIBUTES, read, shelterScript } from "./source.js";
+import { APPEARANCE, ATTRIBUTES, read, shelterScript } from "./source.js";
 import { themeProbe } from "./theme.js";
 import { View } from "./view.js";
 import * as words from "./words.js";
@@ -36,7 +36,7 @@ const REST_MS = 300;
  */
 
 export class PlaygroundElement extends HTMLElement {
-  static observedAttributes = [...ATTRIBUTES, "theme", "lecture", "height"];
+  static observedAttributes = [...ATTRIBUTES, ...APPEARANCE];
 
   #theme = themeProbe(() => this.#configure({ theme: this.#wantedTheme() }));
   #view = new View(this, this.#theme.probe);

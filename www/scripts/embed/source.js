@@ -11,6 +11,8 @@ const MENUS = ["protocol", "nodes", "network"];
 const PARAMETERS = [...MENUS, "lesson", "step", "challenge", "practice", "seed"];
 /** All attributes whose change opens the element again. */
 export const ATTRIBUTES = [...SOURCES, ...MENUS, "step", "seed", "at", "stops", "page", "sandbox", "controls", "heading"];
+/** The attributes whose change keeps the content open. */
+export const APPEARANCE = ["theme", "lecture", "height"];
 
 const MAP = "?page=map";
 
@@ -52,7 +54,8 @@ export async function read(element) {
   }
   address.searchParams.set("view", "embed");
   // The playground says so if one of these resembles a name that it knows.
-  const unknown = element.getAttributeNames().filter((name) => !(ATTRIBUTES.includes(name) || name in element || /-|^class$/.test(name)));
+  const isKnown = (/** @type {string} */ name) => [...ATTRIBUTES, ...APPEARANCE, "label", "class"].includes(name) || name in element;
+  const unknown = element.getAttributeNames().filter((name) => !isKnown(name) && !name.includes("-"));
   if (unknown.length > 0) address.searchParams.set("unknown", unknown.join());
   if (element.hasAttribute("controls")) address.searchParams.set("controls", "1");
 
