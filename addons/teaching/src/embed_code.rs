@@ -83,7 +83,7 @@ fn attribute(name: &str, value: &str) -> String {
 }
 
 fn captions(SharedStory { beginning, narration }: &SharedStory) -> Vec<String> {
-    let opening = Stop { event: *beginning, beat: 1, text: narration.text.clone() };
+    let opening = Stop { event: *beginning, beat: Stop::EXACT, text: narration.text.clone() };
     let paragraph = |Stop { event, beat, text }: &Stop| {
         let beat = if *beat > 1 { attribute("data-beat", &beat.to_string()) } else { String::new() };
         format!(r#"<p data-event="{event}"{beat}>{}</p>"#, encode_text(text))

@@ -39,7 +39,7 @@ pub mod dialog {
     pub const CLOSE: &str = "Close";
     pub const SHARE: &str = "Share this run";
     pub const SHARE_NOTE: &str = "The link opens the same run at the same moment.";
-    pub const CHOICES_NOTE: &str = "The link opens this run from its beginning.";
+    pub const CHOICES_NOTE: &str = "The link opens a run with the same choices in the menus.";
     pub const EMBED_AS: &str = "Put it into your notes";
     pub const AS_MENUS: &str = "With the menus";
     pub const AS_STORY: &str = "As a story";
@@ -50,7 +50,7 @@ pub mod dialog {
     pub const SHARE_QUESTION: &str = "Share this question";
     pub const QUESTION_NOTE: &str = "The link opens the same question.";
     pub const EXERCISE_NOTE: &str = "The HTML below embeds this exercise, without your answers.";
-    pub const ELEMENT_NOTE: &str = "For course notes and slides. Moodle’s editor removes this HTML:";
+    pub const ELEMENT_NOTE: &str = "For course notes and slides, as HTML:";
     pub const EMBED_NOTE: &str = "For Moodle and other editors that remove scripts, as a plain HTML frame:";
     pub const COPY: &str = "Copy";
     pub const COPIED: &str = "Copied.";

@@ -163,7 +163,7 @@ function caption(child) {
   const text = (child.textContent ?? "").replace(/\s+/g, " ").trim();
   if (!child.hasAttribute("data-event")) return { at: milliseconds("data-at", child.getAttribute("data-at")?.trim() ?? ""), text };
   const [event, beat] = ["data-event", "data-beat"].map((name) => {
-    const value = child.getAttribute(name)?.trim() ?? "1";
+    const value = child.getAttribute(name)?.trim() ?? "0";
     if (!/^\d+$/.test(value)) throw new Error(words.notANumber(name, value));
     return Number(value);
   });

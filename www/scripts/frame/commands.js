@@ -127,7 +127,7 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
       const isStory = captions.some((caption) => caption?.event !== undefined);
       if (isStory && captions.some((caption) => caption?.at !== undefined)) throw "give all captions an event, or all a time";
       const captionEvents = Uint32Array.from(isStory ? captions : [], (caption) => whole("a caption's event", caption?.event, LAST_EVENT));
-      const captionBeats = Uint8Array.from(isStory ? captions : [], (caption) => whole("a caption's beat", caption.beat ?? 1, LAST_BEAT));
+      const captionBeats = Uint8Array.from(isStory ? captions : [], (caption) => whole("a caption's beat", caption.beat ?? 0, LAST_BEAT));
       const captionTimes = Float64Array.from(isStory ? [] : captions, (caption) => time("a caption's at", caption?.at));
       const captionTexts = captions.map((caption) => text("a caption", caption.text));
       const opensAt = at === undefined ? captionTimes.slice().sort()[0] : time("at", at);

@@ -35,6 +35,8 @@ pub struct Beat {
     pub repeats: bool,
     /// Whether a lecturer's text replaces the explanation at the end of its sentence.
     pub own_words: bool,
+    /// Whether this is a stop at an exact event, whose picture is that of the run without a narration.
+    pub is_exact: bool,
     /// The sentence without the remark "The stage shows only the messages …", or `None` if it has no such remark.
     pub(crate) diagram_sentence: Option<String>,
 }

@@ -4,12 +4,12 @@
 //! up to that event, and a shared link opens with the same text.
 
 use super::beat::Beat;
-use super::claim::BeatClaim;
+use super::claim::{BeatClaim, Fold};
 use super::reader::Reader;
 use super::story::Story;
 use super::words::actions;
 use consensus_engine::session::Session;
-use consensus_protocols::protocol::Problem;
+use consensus_protocols::protocol::{NodeSet, Problem};
 use consensus_simulation::scenario::{Intervention, Scheduler};
 use consensus_simulation::simulation::{EventKind, World};
 use consensus_simulation::sorting::CompactSort;
@@ -124,6 +124,33 @@ impl LatestBeats {
         }
         actions::arrivals(world, start).or_else(|| Some(actions::event(world, first)))
     }
+}
+
+/// Returns a beat from the event `start` to the session's cursor, with the text that the headline has there.
+pub fn exact_beat(session: &Session, start: u32) -> Beat {
+    let end = session.world().events();
+    let line = LatestBeats::default().line(session);
+    let Line { title, detail } = line.unwrap_or_else(|| Line { title: format!("Event {end}."), detail: String::new() });
+    Beat {
+        events: start..end,
+        name: title.trim_end_matches('.').to_owned(),
+        sentence: format!("{title} {detail}").trim_end().to_owned(),
+        nodes: NodeSet::default(),
+        messages: Vec::new(),
+        folded: false,
+        claim: BeatClaim::Folded(Fold::default()),
+        support: None,
+        position: None,
+        repeats: false,
+        own_words: false,
+        is_exact: true,
+        diagram_sentence: None,
+    }
+}
+
+/// Returns whether the user has acted, and delivers the messages by hand.
+pub fn is_after_action_by_hand(world: &World) -> bool {
+    world.network().config().scheduler == Scheduler::Manual && !world.interventions().is_empty()
 }
 
 /// Returns the events to read, or `None` for a log or a broadcast that has run undisturbed.

@@ -354,9 +354,13 @@ impl Player {
     pub fn rest(&mut self) {
         self.end_narration().run_pending_events();
         self.watch.poll(&self.session);
+        self.shown = self.resting_time() as f64;
+    }
+
+    /// Returns the time at which all pending messages are at their receivers, µs.
+    fn resting_time(&self) -> u64 {
         let world = self.session.world();
-        let arrived = world.in_flight().map(|(_, flight)| flight.arrives_at).max().unwrap_or(0);
-        self.shown = arrived.max(world.now()) as f64;
+        world.in_flight().map(|(_, flight)| flight.arrives_at).fold(world.now(), u64::max)
     }
 
     /// Computes all events up to `at` µs at once.

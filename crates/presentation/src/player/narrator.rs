@@ -10,6 +10,7 @@
 
 use super::Player;
 use super::pace::SLOW;
+use consensus_narration::beats::latest::is_after_action_by_hand;
 use consensus_narration::beats::{Beat, BeatClaim, Fault, Story};
 use consensus_simulation::simulation::EventKind;
 use consensus_views::state::origin::is_authored;
@@ -264,7 +265,16 @@ impl Player {
         }
         self.narrator = Some(narrator);
         self.slide.presented = true;
+        self.move_waiting_messages();
         true
+    }
+
+    /// At a stop after an action by hand, moves the messages to their receivers, where their author saw them wait.
+    fn move_waiting_messages(&mut self) {
+        if self.beat().is_some_and(|beat| beat.is_exact) && is_after_action_by_hand(self.session.world()) {
+            let (now, resting) = (self.session.world().now() as f64, self.resting_time() as f64);
+            self.shown = self.shown.max(now + (resting - now) * self.beat_progress());
+        }
     }
 
     /// Returns the bookmark of the last narrated beat, if there is one.
@@ -285,6 +295,7 @@ impl Player {
         if beat.is_some_and(|beat| beat.events.end == cursor) {
             self.pause();
             self.narrator = Some(Narrator { reached, ..narrator });
+            self.move_waiting_messages();
             self.slide.presented = true;
         }
     }
@@ -391,10 +402,11 @@ impl Player {
                 self.approach(until);
             }
             Motion::Travel => {
-                if narrator.elapsed_ms >= TRAVEL_MS || beat.messages.is_empty() {
+                if narrator.elapsed_ms >= TRAVEL_MS || (beat.messages.is_empty() && !beat.is_exact) {
                     narrator.begin(Motion::Rest);
                     self.playing = narrator.automatic;
                 }
+                self.move_waiting_messages();
             }
             Motion::Rest if narrator.elapsed_ms < narrator.haste.map_or(reading_time_ms(beat), |_| READING_MS) => {}
             Motion::Rest => {
@@ -416,6 +428,7 @@ impl Player {
         if let Some(narrator) = self.narrator.as_mut().filter(|narrator| narrator.motion == Motion::Travel) {
             narrator.begin(Motion::Rest);
         }
+        self.move_waiting_messages();
     }
 
     /// Executes the events that lead to the current beat: up to the time `until` (µs), or all of them for `None`.

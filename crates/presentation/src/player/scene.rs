@@ -50,7 +50,8 @@ impl Player {
                 _ => None,
             },
         };
-        let mut narration = FrameState::new(self.beat(), self.beat_progress(), self.playing);
+        let mut narration =
+            FrameState::new(self.beat().filter(|beat| !beat.is_exact), self.beat_progress(), self.playing);
         narration.receiver = match self.options.details {
             Some(Details::Node(node) | Details::Algorithm(Some(node))) => Some(node),
             _ => None,

@@ -18,10 +18,15 @@ pub struct Narration {
 pub struct Stop {
     /// The number of events executed before the pause.
     pub event: u32,
-    /// Which beat (narrated step) to show if several end at this event, counted from 1.
+    /// Which beat (narrated step) to show if several end at this event, counted from 1, or [`Stop::EXACT`].
     pub beat: u8,
     /// The text that replaces the generated explanation. If it is empty, the generated one is shown.
     pub text: String,
+}
+
+impl Stop {
+    /// The `beat` of a stop that stays at its event, even if no beat ends there. Any other moves on to the end of a beat.
+    pub const EXACT: u8 = 0;
 }
 
 impl Narration {

@@ -151,7 +151,7 @@ fn play_features() -> Vec<Feature> {
             Play,
             "Share",
             dialog_route(Dialog::Share),
-            "The link to a run at one moment.",
+            "A link to a run, or its story for course notes.",
             "url address",
         ),
     ]

@@ -1,7 +1,7 @@
 //! Shares runs as stories, and plays them as a reader does.
 
 use super::lecturer::{at_some_moment, player};
-use consensus_presentation::player::{Player, before_first_action};
+use consensus_presentation::player::{Player, before_first_action, changes};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::narration::{SharedStory, Stop};
 use consensus_simulation::scenario::{Action, Recording, Verb, link};
@@ -97,6 +97,20 @@ fn play_and_next_repeat_a_story_by_hand_with_and_without_captions() {
 }
 
 #[test]
+fn each_step_by_hand_is_a_stop_with_the_picture_and_the_title_that_its_author_saw() {
+    let finished = by_hand().recording();
+    let mut author = open(Recording { interventions: Vec::new(), ..before_first_action(&by_hand()).unwrap() });
+    let mut reader = open_link(&share(&story::draft(&by_hand()).unwrap()).1.link);
+    for intervention in finished.interventions {
+        changes::act_together(&mut author, &[intervention.action]);
+        play(&mut reader);
+        assert_eq!((state(&reader), reader.shown()), (state(&author), author.shown()));
+        assert!(reader.view().headline.detail.starts_with(&author.view().headline.title));
+    }
+    assert!(!reader.next_stop());
+}
+
+#[test]
 fn the_story_of_a_crash_has_its_turning_points_and_can_be_edited_again() {
     let mut author = player(&setup::opening());
     author.run_to(setup::OPENING_US);
@@ -117,16 +131,17 @@ fn the_story_of_a_crash_has_its_turning_points_and_can_be_edited_again() {
 }
 
 #[test]
-fn captions_that_are_written_by_hand_all_appear_and_none_before_its_event() {
+fn captions_that_are_written_by_hand_all_appear_at_their_events() {
     let mut reader = player(&setup::opening());
     reader.run_to(setup::OPENING_US);
     let start = state(&reader).0;
-    let stops = [0, 2, 1, 1, 40].map(|later| Stop { event: start + later, beat: 1, text: format!("{later}") });
+    let stops =
+        [0, 2, 1, 1, 40].map(|later| Stop { event: start + later, beat: Stop::EXACT, text: format!("{later}") });
     reader.begin_story(String::new(), stops.into());
     let mut shown = vec![reader.view().headline.detail.clone()];
     while reader.next_stop() {
         let text = reader.view().headline.detail.clone();
-        assert!(state(&reader).0 >= start + text.parse::<u32>().unwrap());
+        assert_eq!(state(&reader).0, start + text.parse::<u32>().unwrap());
         shown.push(text);
     }
     assert_eq!(shown, ["0", "1", "1", "2", "40"]);

@@ -8,18 +8,20 @@
 
 use super::{SlideError, words};
 use crate::authoring::files::{Fields, SlideFile, StopFile};
-use consensus_engine::learning::deck::{Narration, Run};
+use consensus_engine::learning::deck::{Narration, Run, Stop};
 use consensus_engine::learning::{Deck, DeckEntry};
 use consensus_engine::session::Session;
+use consensus_narration::beats::latest::{exact_beat, is_after_action_by_hand};
 use consensus_narration::beats::{self, Beat, BeatClaim, Story};
 use consensus_presentation::lanes;
 use consensus_presentation::player::Player;
 use consensus_presentation::view::ViewOptions;
-use consensus_simulation::scenario::{Recording, RecordingError, Scheduler, link};
+use consensus_simulation::scenario::{Intervention, Recording, RecordingError, Scheduler, link};
 use consensus_simulation::simulation::World;
 use consensus_views::english;
 use serde_json::{Value, json};
 use std::mem::discriminant;
+use std::ops::Range;
 
 pub use crate::authoring::files::slides;
 
@@ -128,12 +130,39 @@ impl Outline {
             return Ok(Outline { beginning: 0, beginnings: Vec::new(), beats: Vec::new() });
         }
         let session = Session::open(recording)?;
-        let last_stop = SlideFile::read(slide).stops.last().map(StopFile::read);
-        let beats = Outline::later_beats(&session, last_stop);
+        let stops = Vec::from_iter(SlideFile::read(slide).stops.iter().map(StopFile::read));
+        let mut beats = Outline::later_beats(&session, stops.last().copied());
+        for (events, action) in Outline::actions_by_hand(&session) {
+            beats.retain(|point| !events.contains(&(point.event - 1)) || stops.contains(&point.stop()));
+            beats.insert(beats.partition_point(|point| point.stop() < action.stop()), action);
+        }
         let mut beginnings = Outline::beginnings_up_to_cursor(&session);
         beginnings.extend(beats.iter().cloned());
         beginnings.dedup_by_key(|point| point.event);
         Ok(Outline { beginning: session.world().events(), beginnings, beats })
+    }
+
+    /// Returns a point for each later action of a user who delivers by hand, with the events that the action has caused.
+    fn actions_by_hand(session: &Session) -> Vec<(Range<u32>, Point)> {
+        let beginning = session.world().events();
+        let mut copy = session.clone();
+        let mut later = session.interventions().iter().filter(|action| action.event >= beginning.into()).peekable();
+        let mut points = Vec::new();
+        while let Some(Intervention { event, action }) = later.next() {
+            let start = *event as u32;
+            copy.seek(start + 1);
+            if !is_after_action_by_hand(copy.world()) {
+                continue;
+            }
+            match later.peek() {
+                Some(next) => copy.seek(next.event as u32),
+                None => copy.run_pending_events(),
+            }
+            let beat = exact_beat(&copy, start);
+            let point = Point::of(&beat, Stop::EXACT, time_after(copy.world(), beat.events.end));
+            points.push((beat.events, Point { is_important: !action.takes_over(), ..point }));
+        }
+        points
     }
 
     /// Returns the beats after the cursor, at least as far as `last_stop` and the last intervention.
@@ -141,9 +170,8 @@ impl Outline {
         let beginning = session.world().events();
         let last_action = session.interventions().last().map(|intervention| intervention.event as u32 + 1);
         let last_needed = last_stop.max(last_action.map(|event| StopFile { event, beat: FIRST_BEAT }));
-        // Whoever delivers the messages by hand has chosen every step.
-        let is_by_hand = session.world().network().manual()
-            || session.interventions().iter().any(|intervention| intervention.action.takes_over());
+        // A script under the manual scheduler has chosen every step.
+        let is_scripted = session.world().network().manual();
         let mut narration = Story::new(session, beginning..u32::MAX);
         let mut beats: Vec<Point> = Vec::new();
         let mut last_important = None;
@@ -160,8 +188,7 @@ impl Outline {
             if event <= beginning {
                 continue;
             }
-            let has_last_action = last_action.is_some_and(|action| beat.events.contains(&(action - 1)));
-            let is_chosen = has_last_action || (is_by_hand && !beat.repeats && beat.claim != BeatClaim::Ended);
+            let is_chosen = is_scripted && !beat.repeats && beat.claim != BeatClaim::Ended;
             let is_important = is_chosen || is_important(beat, last_important.as_ref());
             if is_important {
                 last_important = Some(beat.claim.clone());

@@ -20,7 +20,7 @@ pub(super) fn read(slide: &Object<'_>) -> Result<Narration, FieldError> {
         let stop = Object::open(json, &path, "a stop", &["event", "beat", "text"])?;
         let expected = format!("a number of events from 1 to {}", bounds::EVENTS);
         let event = stop.required("event", expected, |json| json::unsigned(json, 1, bounds::EVENTS))? as u32;
-        let beat = stop.integer("beat", "a number", 1, u8::MAX.into())?.unwrap_or(1) as u8;
+        let beat = stop.integer("beat", "a number", 0, u8::MAX.into())?.unwrap_or(1) as u8;
         if stops.last().is_some_and(|last| (last.event, last.beat) >= (event, beat)) {
             return Err(FieldError::expected(&path, "a stop after the previous one"));
         }

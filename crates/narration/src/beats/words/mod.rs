@@ -101,6 +101,7 @@ pub(super) fn beat(
         position: None,
         repeats: false,
         own_words: false,
+        is_exact: false,
         diagram_sentence,
     }
 }
