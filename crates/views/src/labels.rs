@@ -26,6 +26,7 @@ pub mod host {
     pub const OTHER_FILE: &str = "a frame shows one scenario, lesson or challenge, and no collection or saved progress";
     pub const BACK_TO_ITEM: &str = "Back to the original";
     pub const BACK_TO_MAP: &str = "Back to the map";
+    pub const NO_COMMON_EVENTS: &str = "runs side by side have no common events; give each caption a time with data-at";
     pub const END_OF_LESSON: &str = "This is the end of the lesson.";
 
     /// Returns the error for a name that matches no built-in scenario.

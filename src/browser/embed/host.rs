@@ -198,10 +198,14 @@ impl Remote {
     /// Gives the current run a story that begins at this moment. The lists have an item for each caption: the number of
     /// events before it, and which beat it shows of those that end there.
     #[wasm_bindgen(js_name = setStory)]
-    pub fn set_story(&self, events: &[u32], beats: &[u8], texts: Vec<String>) {
+    pub fn set_story(&self, events: &[u32], beats: &[u8], texts: Vec<String>) -> Result<(), JsValue> {
+        if Playback::of(&self.cx).query(|player| player.side_by_side().is_some()) {
+            return Err(words::NO_COMMON_EVENTS.into());
+        }
         let heading = self.cx.get::<ScreenState>().heading.clone().unwrap_or_default();
         let stops = events.iter().zip(beats).zip(texts).map(|((&event, &beat), text)| Stop { event, beat, text });
         Playback::of(&self.cx).change(|player| player.begin_story(heading, stops.collect()));
+        Ok(())
     }
 
     /// Serializes the visitor's progress for `returnTo`.
@@ -292,7 +296,7 @@ impl Remote {
         let draw = |player: &Player| match state.activity() {
             // An exercise is printed below its own text, so it needs no title. Its figure must not reveal the outcome.
             Some(_) => print::figure(player, Request { title: Some(String::new()), ..Request::default() }),
-            None => print::embedded_figure(player, &state, None),
+            None => print::embedded_figure(player, &state),
         };
         if state.has_run() { Playback::of(&self.cx).query(draw).ok() } else { None }
     }

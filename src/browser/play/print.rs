@@ -16,16 +16,12 @@ pub(crate) fn figure(player: &Player, request: Request) -> Result<String, Figure
 }
 
 /// Renders the figure of an embedded run as its author has set it up, whatever the reader has done: at its last caption,
-/// or else at its outcome. A run that the reader has opened from the map is drawn as it is. `title` overrides the default.
-pub(crate) fn embedded_figure(
-    shown: &Player,
-    state: &ScreenState,
-    title: Option<String>,
-) -> Result<String, FigureError> {
-    let Some(PinnedContent::Run { player, layout, .. }) = &state.item else { return best_figure(shown, None, title) };
+/// or else at its outcome. A run that the reader has opened from the map is drawn as it is.
+pub(crate) fn embedded_figure(shown: &Player, state: &ScreenState) -> Result<String, FigureError> {
+    let Some(PinnedContent::Run { player, layout, .. }) = &state.item else { return best_figure(shown, None, None) };
     let mut player = player.snapshot();
     let story_heading = player.story().map(|story| story.caption.clone()).filter(|heading| !heading.is_empty());
-    let title = title.or_else(|| state.heading.clone()).or(story_heading);
+    let title = state.heading.clone().or(story_heading);
     let has_stops = player.has_captions() || player.side_by_side().is_some();
     player.show_last_stop();
     player.set_options(|options| options.perspective = layout.perspective);

@@ -42,7 +42,7 @@ pub(crate) fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
                 let may_choose_figure = cx.get::<ScreenState>().screen.may_show_outcome() && request.kind.is_none();
                 let svg = playback.query(|player| {
                     if may_choose_figure && address::embedded() {
-                        print::embedded_figure(player, &cx.get(), None)
+                        print::embedded_figure(player, &cx.get())
                     } else {
                         print::figure(player, request)
                     }

@@ -31,8 +31,7 @@ pub(super) fn use_address(cx: &AppContext, run: &Run, state: &ScreenState) {
     let has_rendered = use_mut_ref(|| false);
     let changed_at = use_mut_ref(|| f64::NEG_INFINITY);
 
-    // The effect runs again whenever one of these values changes.
-    // The Share dialog pauses the run only while it is open.
+    // The effect runs again whenever one of these values changes. The Share dialog's own pause does not count.
     let paused_at = if clock.playing || state.overlay == Some(Overlay::Share(true)) {
         None
     } else {
