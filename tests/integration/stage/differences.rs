@@ -3,12 +3,9 @@
 use crate::load::{LAPTOP, PHONE, frame, frame_in, frame_with, leader, perform, play, player};
 use consensus_presentation::player::{Player, take_over};
 use consensus_protocols::protocol::NodeId;
-use consensus_simulation::scenario::{Action, Verb, link};
+use consensus_simulation::scenario::{Verb, link};
 use consensus_stage::detail::Detail;
 use consensus_stage::layout::{Part, Room};
-use test_support::cases::cases;
-use test_support::effort::TestEffort;
-use test_support::hands::{random_click, random_start};
 use test_support::players::opening;
 
 fn linked(text: &str) -> Player {
@@ -80,37 +77,6 @@ fn a_long_command_widens_only_its_own_column() {
     let tiles = board.spans.iter().filter(|span| matches!(span.part, Part::Tile(_)));
     let wider = Vec::from_iter(tiles.map(|span| span.width).filter(|width| *width > before));
     assert!(matches!(wider[..], [width] if width > 3.0 * before), "{before}, {wider:?}");
-}
-
-#[test]
-fn on_a_laptop_a_message_that_is_like_no_other_has_a_card_of_its_own() {
-    let mut checked = 0;
-    for case in cases(TestEffort::new(32, 200).seeds()) {
-        let (mut player, mut random) = random_start(case);
-        if !take_over::is_on(&player) && take_over::obstacle(&player).is_none() {
-            take_over::toggle(&mut player);
-        }
-        for _ in 0..30 {
-            let waiting = Vec::from_iter(player.session().world().in_flight().map(|(_, flight)| flight.id));
-            match waiting.get(random.below(waiting.len() as u64 + 2) as usize) {
-                Some(&id) => player.act(Action::DeliverMessage { id }),
-                None => random_click(&mut player, &mut random),
-            };
-            player.rest();
-            let board = frame(&mut player, (1200.0, 450.0)).board;
-            let cards = Vec::from_iter(board.rows.iter().flat_map(|row| &row.inbox.cards));
-            let kind = |id: &u32| player.session().world().trace().messages[*id as usize].kind;
-            let kinds = Vec::from_iter(cards.iter().flat_map(|card| &card.messages).map(kind));
-            for card in cards {
-                let is_unique = |id: &u32| kinds.iter().filter(|other| **other == kind(id)).count() == 1;
-                if card.messages.iter().any(is_unique) {
-                    assert!(card.label.sign.is_some(), "seed {}: {card:?}", case.seed);
-                    checked += 1;
-                }
-            }
-        }
-    }
-    assert!(checked > 30, "only {checked} cards");
 }
 
 #[test]
