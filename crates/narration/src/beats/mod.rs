@@ -61,6 +61,7 @@ mod point;
 mod reader;
 pub mod reasons;
 mod selection;
+mod stops;
 mod story;
 mod template;
 pub mod twins;
