@@ -1,4 +1,4 @@
-//! Turns a run into a story for course notes. The story is edited as a [slide](super::slide), from before the author's
+//! Turns a run into a story for course notes. The story is edited as a [`slide`], from before the author's
 //! first action on.
 
 use super::slide::{self, Outline};
