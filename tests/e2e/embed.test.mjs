@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import {
-  actions, assertAccessible, assertQuiet, button, drawn, eventually, goesOn, headline, moment, node, nodes, open, press, reaches, record, setUp,
+  actions, assertAccessible, assertQuiet, button, drawn, eventually, goesOn, headline, moment, node, nodes, open, press, reaches, record, setUp, shareMoment,
 } from "./lib.mjs";
 
 const [SANDBOX] = readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8").match(/sandbox=".*?"/);
