@@ -122,7 +122,7 @@ for (const width of [1440, 390]) {
       await says(dialog, /^Slide \d of/);
       await page.keyboard.insertText(caption);
       if (caption === MARKUP) {
-        for (const beat of [7, 6, 5, 4, 1]) await dialog.getByRole("checkbox").nth(beat).uncheck();
+        for (const [beat, box] of (await dialog.getByRole("checkbox").all()).entries()) await box.setChecked([0, 2, 3].includes(beat));
         await dialog.getByLabel("Words for stop 2").fill("Count the votes.");
         await assertAccessible(page);
         await assertFits(page);

@@ -27,7 +27,7 @@ test("a chapter starts only the runs near the window, prints their outcomes, and
 
   const paper = await print(page, "chapter.pdf");
   assert.deepEqual(paper.match(new RegExp(HEADINGS.join("|"), "g")), HEADINGS);
-  assert.match(paper, /n1 leads term 3/, "a figure shows what has not been played");
+  assert.match(paper, /at 2\.460 s.*leader/, "a figure shows its last caption, which has not been played");
   assert.match(paper, /n1 refuses \(×\), because/, "the captions are printed");
   assert.doesNotMatch(paper, /Loading/);
   await headline(frame, /^One seat, sold twice$/);
@@ -72,7 +72,7 @@ test("the book's print button waits for every figure", async () => {
 
   const paper = await print(page, "book.pdf");
   assert.deepEqual(paper.match(new RegExp(HEADINGS.join("|"), "g")), HEADINGS);
-  assert.match(paper, /n1 leads term 3.*Make the cluster elect.*FloodSet log grows.*diverges/);
+  assert.match(paper, /at 2\.460 s.*leader.*Make the cluster elect.*FloodSet log grows.*diverges/);
   assert.doesNotMatch(paper, /not ready|Loading/);
   assertQuiet(page);
   await page.context().close();

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { IS_QUICK } from "./effort.mjs";
 import { clock, pick, playUntil } from "./choosers.mjs";
-import { actOn, addFault, assertAccessible, assertQuiet, button, choose, details, drawn, eventually, open, openFile, says, setUp, speed } from "./lib.mjs";
+import { actOn, addFault, assertAccessible, assertQuiet, button, choose, details, drawn, eventually, open, openFile, says, setUp, shareMoment, speed } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
@@ -24,14 +24,18 @@ async function committedAt(page, ms) {
 }
 
 /** Returns the hash of the run's first events, which does not depend on the moment at which the run opens. */
-const hashOfRun = (page) =>
-  page.evaluate(async () => {
-    const run = (await import(new URL("playground.js", document.baseURI).href)).Run.open(location.hash);
+async function hashOfRun(page) {
+  await shareMoment(page);
+  const link = await page.getByLabel("The link opens").inputValue();
+  await page.keyboard.press("Escape");
+  return page.evaluate(async (link) => {
+    const run = (await import(new URL("playground.js", document.baseURI).href)).Run.open(link);
     run.seek(300);
     const { hash } = run;
     run.free();
     return hash;
-  });
+  }, link);
+}
 
 test("each pair is the same run, whichever is chosen first", async () => {
   const page = await open(stage, { reducedMotion: "reduce" });

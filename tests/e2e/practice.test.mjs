@@ -46,7 +46,7 @@ test("a wrong answer gets the reason and the rule, and leads on to the run and t
   await button(page, "Share").click();
   assert.equal(await page.getByLabel("Link", { exact: false }).last().inputValue(), `${stage.host.url}?practice=raft-vote&seed=1`);
   assert.match(await page.getByLabel("For course notes and slides").inputValue(), / link="\?practice=raft-vote&amp;seed=1">/);
-  assert.match(await page.getByLabel("as a plain HTML frame").inputValue(), /\?view=embed&practice=raft-vote&seed=1"/);
+  assert.match(await page.getByLabel("as a plain HTML frame").inputValue(), /\?view=embed&amp;practice=raft-vote&amp;seed=1"/);
   await press(page, "Escape");
   await button(page, "It refuses").click();
   const explanation = await outcome(page).innerText();
