@@ -17,6 +17,9 @@ test("each protocol names its messages in a fixed place on a phone, with Details
       const wave = document.querySelector(".wave");
       if (!wave?.textContent.includes("→")) return null;
       const [lines, text] = [wave.closest(".waves"), wave.lastElementChild].map((element) => element.getBoundingClientRect());
+      // The text is fitted to a new width once that width has been measured, which takes the following frames.
+      window.widths = [lines.width, ...(window.widths ?? [])].slice(0, 4);
+      if (window.widths.length < 4 || new Set(window.widths).size > 1) return null;
       return { name: wave.querySelector("b").textContent, isInside: text.right <= lines.right + 1, top: lines.top };
     });
     const { name, isInside, top } = await shown.jsonValue();
