@@ -186,6 +186,18 @@ fn only_the_lane_without_its_rule_loses_a_command() {
 }
 
 #[test]
+fn a_lane_has_no_second_count_of_its_commits() {
+    let mut player = example(Comparison::Networks, "raft");
+    for _ in 0..6 {
+        assert!(player.next_beat());
+        player.pause();
+        for lane in player.view().lanes {
+            assert!(!lane.beat.contains("commands are committed"), "{} beside {}", lane.beat, lane.count);
+        }
+    }
+}
+
+#[test]
 fn next_and_back_visit_the_beats_of_every_lane() {
     let mut player = example(Comparison::Logs, "raft");
     let mut stops = vec![player.shown()];

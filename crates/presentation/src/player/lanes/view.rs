@@ -4,7 +4,7 @@ use super::{Lane, Lanes, Player};
 use crate::lanes::{Mark, MarkKind, marks, words};
 use crate::timeline::status::PlaybackStatus;
 use crate::view::{HeadlineKind, LaneView, View};
-use consensus_narration::beats::Beat;
+use consensus_narration::beats::{Beat, BeatClaim};
 use consensus_simulation::account::outages;
 use consensus_views::colour;
 use consensus_views::perspective::Perspective;
@@ -128,13 +128,15 @@ impl Lane {
         if marks.last().is_some_and(|mark| mark.kind == MarkKind::Missed && mark.at_us > 0 && is_recent(mark)) {
             return words::MISSED.to_owned();
         }
-        if let Some(beat) = self.stepped_beat() {
+        // A summary counts commits from a moment that the reader has not seen, and the lane has its own count.
+        let has_no_count = |beat: &&Beat| !matches!(&beat.claim, BeatClaim::Folded(fold) if fold.committed > 0);
+        if let Some(beat) = self.stepped_beat().filter(has_no_count) {
             return beat.title();
         }
         let Player { session, cache, .. } = &mut self.player;
         let last_commit = session.world().account().commits().last().map(|commit| commit.first.event);
         let is_after_commit = |beat: &&Beat| last_commit.is_none_or(|event| event + 1 < beat.events.end);
-        let beat = cache.latest.beats(session).last().filter(is_after_commit).map(Beat::title);
+        let beat = cache.latest.beats(session).last().filter(is_after_commit).filter(has_no_count).map(Beat::title);
         beat.or_else(|| words::last_commit(session.world())).unwrap_or_default()
     }
 }
