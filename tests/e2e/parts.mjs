@@ -4,14 +4,13 @@ import { join } from "node:path";
 import { unsplit } from "../../tools/bundler/split/index.mjs";
 import { stampProgram, unstampProgram } from "../../tools/bundler/stamps.mjs";
 import { FILE_LIST, PART, PART_FILES, PROGRAM } from "../../www/scripts/loader/names.mjs";
-import { inspect, open } from "./lib.mjs";
-import { call, elements, frameOf } from "./notes.mjs";
+import { open } from "./lib.mjs";
 
 /** @import { TestContext } from "node:test" */
 /** @import { Browser, Page } from "playwright-core" */
 /** @typedef {{host: {url: string, requests: string[]}, browser: Browser}} Stage */
 
-const ELEMENTS = { run: 'scenario="zab-epochs"', controls: 'scenario="zab-epochs" controls', lesson: 'lesson="paxos"', challenge: 'challenge="nobody-leads"' };
+const ELEMENTS = { run: 'scenario="zab-epochs"', controls: 'scenario="zab-epochs" controls', lesson: 'lesson="paxos"' };
 
 /** Pages with one embed each, by their paths on the host. */
 export const EMBEDDING_PAGES = Object.fromEntries(
@@ -21,9 +20,6 @@ export const EMBEDDING_PAGES = Object.fromEntries(
   ]),
 );
 
-/** The last part that the embed on each of those pages needs. */
-export const LAST_PARTS_OF_EMBEDS = { run: "embeds.wasm", controls: "embeds.wasm", lesson: "embeds.wasm", challenge: "rest.wasm" };
-
 /**
  * Returns the pattern for the files of the parts after this one.
  * @param {keyof typeof PART} name
@@ -32,7 +28,7 @@ export const partsAfter = (name) => `{${PART_FILES.slice(PART[name] + 1)}}`;
 
 /**
  * Replaces the parts in a copy of the site, so that they no longer depend on the recorded profile. The first part gets
- * the whole program: the page still waits for the later parts, but never blocks for one.
+ * the whole program: the page still waits for the later parts, but never stops for one.
  * @param {string} folder
  */
 export function replaceParts(folder) {
@@ -42,7 +38,8 @@ export function replaceParts(folder) {
 }
 
 /**
- * Opens the page while a file is held back. `page.release()` lets it arrive, and `page.blocked` counts blocking requests.
+ * Opens the page while a file is held back. `page.release()` lets it arrive, and `isStopped(page)` tells whether the program
+ * has needed it.
  * @param {TestContext} t
  * @param {Stage} stage
  * @param {string} name The name of the file, or a pattern.
@@ -50,11 +47,10 @@ export function replaceParts(folder) {
 export async function without(t, stage, name, address = "", options = {}) {
   const page = await open(stage, { url: "about:blank", first: () => (window.isCodeWithheld = true), ...options });
   t.after(() => page.context().close());
-  const released = new Promise((release) => Object.assign(page, { release, blocked: 0 }));
+  const released = new Promise((release) => Object.assign(page, { release }));
   await page.route(`**/${name}*`, async (route) => {
-    if (route.request().resourceType() === "xhr") page.blocked += 1;
-    else await released;
-    await (page.isOffline ? route.abort() : route.continue());
+    await released;
+    await (page.answer ? route.fulfill(page.answer) : page.isOffline ? route.abort() : route.continue());
   });
   await page.goto(stage.host.url + address, { waitUntil: "commit" });
   return page;
@@ -67,17 +63,7 @@ export async function without(t, stage, name, address = "", options = {}) {
 export const event = async (page) => Number(await page.locator("[data-event]").getAttribute("data-event"));
 
 /**
- * Uses the embed on one of `EMBEDDING_PAGES` as a reader would, and returns the file of the last part that it has requested.
- * @param {Stage} stage
- * @param {string} name
+ * Returns whether the program has called a function of a missing part.
+ * @param {Page | import("playwright-core").Frame} page
  */
-export async function lastPartOfEmbed(stage, name) {
-  stage.host.requests.length = 0;
-  const reading = await open(stage, { url: `${stage.host.url}${name}.html` });
-  for (const method of ["load", "next", "getFigure"]) await call(elements(reading), method);
-  await inspect(await frameOf(elements(reading)), 0);
-  await call(elements(reading), "pause");
-  const lastPart = PART_FILES.findLast((file) => stage.host.requests.some((path) => path.endsWith(file)));
-  await reading.context().close();
-  return lastPart;
-}
+export const isStopped = (page) => page.evaluate(() => Reflect.get(window, "playgroundParts").isStopped);

@@ -22,7 +22,7 @@ function program() {
   const adding = (name, call) => `(func $"${name}" (result i32) ${call} ${"i32.const 1 i32.add ".repeat(200)})`;
   const module = binaryen.parseText(`(module
     (import "browser" "give" (func $give (result i32)))
-    (import "browser" "loadBlocking" (func $load (param i32)))
+    (import "browser" "requirePart" (func $load (param i32)))
     (memory $0 1)
     (table $0 1 1 funcref)
     (elem (i32.const 0) $"${FIGURE}")
@@ -46,17 +46,27 @@ function profileOf(names, ranAtStart, ranInRuns) {
 }
 
 /** Splits and starts the program, and checks each result. Returns the last part that each needed, and the warnings. */
-async function run(options) {
+async function run(options, bytes = program(), results = { started: 207, figure: 407, audit: 607 }) {
   const warnings = [];
-  const { whole, parts: files } = split(program(), { warn: (sentence) => warnings.push(sentence), ...options });
+  const { whole, parts: files } = split(bytes, { warn: (sentence) => warnings.push(sentence), ...options });
   assert.deepEqual(WebAssembly.Module.customSections(new WebAssembly.Module(whole), "name"), []);
   const modules = [...files.values()].map((bytes) => new WebAssembly.Module(bytes));
-  let lastPart = 0;
-  const parts = new Parts({ compileBlocking: (part) => modules[(lastPart = part)] });
-  const { exports } = new WebAssembly.Instance(modules[0], { browser: { give: () => 7, loadBlocking: (part) => parts.loadBlocking(part) } });
-  await parts.start({ default: () => (exports.__wbindgen_start(), exports) }, modules.slice(0, 1));
-  const needed = Object.entries({ started: 207, figure: 407, audit: 607 }).map(([name, result]) => (assert.equal(exports[name](), result), lastPart));
-  return { needed, warnings };
+  /** Returns the result of an export, with the parts up to `lastPart`. */
+  async function call(name, lastPart) {
+    const parts = new Parts({});
+    const { exports } = new WebAssembly.Instance(modules[0], { browser: { give: () => 7, requirePart: (part) => parts.requirePart(part) } });
+    await parts.start({ default: () => (exports.__wbindgen_start(), exports) }, modules.slice(0, lastPart + 1));
+    return exports[name]();
+  }
+  const needed = [];
+  for (const [name, expected] of Object.entries(results)) {
+    const outcomes = await Promise.all(modules.map((_, part) => call(name, part).catch(({ message }) => message)));
+    const part = outcomes.indexOf(expected);
+    // Without a part, a call fails. It never gives another result.
+    for (const [index, outcome] of outcomes.entries()) assert(index < part ? /has not arrived/.test(outcome) : outcome === expected, `${name}: ${outcomes}`);
+    needed.push(part);
+  }
+  return { needed, warnings, ...(options.keepFiles && { files }) };
 }
 
 test("each function goes into the part in which the recording first ran it", async () => {
@@ -71,17 +81,40 @@ test("a function that the profile does not know stays with its first caller", as
   assert.deepEqual(await run({ profile: profileOf([AUDIT], [], []) }), { needed: [first, first, rest], warnings: [] });
 });
 
+test("static data goes into the first part that can reach it, also through a pointer or from an address beside it", async () => {
+  const padding = "i32.const 0 i32.add ".repeat(200);
+  const module = binaryen.parseText(`(module
+    (import "browser" "requirePart" (func $require (param i32)))
+    (memory $0 1)
+    (data (i32.const 5000) "EARL" "LATE" "\\94\\13\\00\\00" "DEEP")
+    (export "memory" (memory $0))
+    (func (export "__wbindgen_start"))
+    (func $"${START}" (export "early") (result i32) (i32.load (i32.const 5000)) ${padding})
+    (func $"${FIGURE}" (export "beside") (result i32) (i32.load (i32.add (i32.const 4000) (i32.const 1004))) ${padding})
+    (func $"${AUDIT}" (export "deep") (result i32) (i32.load (i32.load (i32.const 5008))) ${padding}))`);
+  const symbols = [0, 4, 8, 12].flatMap((offset) => [1, 0, 1, 120, 0, offset, 4]);
+  module.addCustomSection("linking", Uint8Array.from([2, 8, 1 + symbols.length, 4, ...symbols]));
+  // The second relocation has the addend -1004.
+  module.addCustomSection("reloc.CODE", Uint8Array.from([0, 3, 4, 0, 0, 0, 4, 0, 1, 0x94, 0x78, 4, 0, 2, 0]));
+  module.addCustomSection("reloc.DATA", Uint8Array.from([0, 1, 5, 0, 3, 0]));
+  binaryen.setDebugInfo(true);
+  const word = (text) => Buffer.from(text).readInt32LE();
+  const results = { early: word("EARL"), beside: word("LATE"), deep: word("DEEP") };
+  const { files, ...outcome } = await run({ profile: profileOf(NAMES, [START], [FIGURE]), keepFiles: true }, Buffer.from(module.emitBinary()), results);
+  assert.deepEqual(outcome, { needed: [first, runs, rest], warnings: [] });
+  assert.deepEqual(["EARL", "LATE", "DEEP"].map((text) => [...files.values()].findIndex((bytes) => bytes.includes(text))), [first, runs, rest]);
+});
+
 test("a profile holds for another compiler's hashes, and for the whole of a module", () => {
   const names = (hash) => ["player::start", "player::seek::{closure#0}", "map::draw"].map((path) => `consensus_stage[${hash}]::${path}`);
   const recorded = names("0123456789abcdef");
   assert.deepEqual(names("fedcba987654321").map(readProfile(profileOf(recorded, recorded.slice(0, 1), []))), [first, embeds, rest]);
 });
 
-test("a program with unknown names, or one whose split takes too long or gives too large a part, works whole and gets a warning", async () => {
+test("a program with unknown names, or one whose split takes too long, works whole and gets a warning", async () => {
   const failures = [
     [{ profile: profileOf([], [], []) }, /knows none of its functions/],
     [{ timeout: 1 }, /ETIMEDOUT/],
-    [{ profile: profileOf(NAMES, [AUDIT], [FIGURE]), maxPartBytes: 8 }, /would have more than 8 bytes/],
   ];
   for (const [options, cause] of failures) {
     const { warnings, needed } = await run(options);

@@ -8,10 +8,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import binaryen from "binaryen";
-import { BINDINGS, FILE_LIST, PART, PART_FILES } from "../../www/scripts/loader/names.mjs";
-import { anchor, assertQuiet, button, details, eventually, goesOn, headline, lists, nodes, refused, says, serve, setUp } from "./lib.mjs";
+import { BINDINGS, FILE_LIST, PART_FILES } from "../../www/scripts/loader/names.mjs";
+import { addressed, anchor, assertQuiet, button, details, eventually, goesOn, headline, lists, moment, nodes, refused, says, serve, setUp, speed } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
-import { EMBEDDING_PAGES, event, LAST_PARTS_OF_EMBEDS, lastPartOfEmbed, partsAfter, replaceParts, without } from "./parts.mjs";
+import { EMBEDDING_PAGES, event, isStopped, partsAfter, replaceParts, without } from "./parts.mjs";
 import { DIST } from "./server.mjs";
 
 const temporary = mkdtempSync(join(tmpdir(), "start-"));
@@ -32,9 +32,9 @@ after(async () => {
   rmSync(temporary, { recursive: true });
 });
 
-/** Returns a handle to the program's function that blocks for the last part, as a call into that part does. */
-const blockingLoader = (page) =>
-  page.evaluateHandle(async (path) => (await import(new URL(path, location.href))).joinRest, `${BINDINGS}?build=${build}`);
+/** Makes the program call into its last part. */
+const callLastPart = (page) =>
+  page.evaluate(async (path) => void setTimeout((await import(new URL(path, location.href))).requireRest), `${BINDINGS}?build=${build}`);
 
 /** Runs in the page, and calls one of the tools. */
 const isPositionPossible = async () => (await import("./playground.js")).position("S1: 1 1\nS2: 1\nS3: 1").possible;
@@ -65,8 +65,6 @@ test("the picture before the program is that of the opening run, and no other ad
 test("a click waits for its part while the run plays on, and the notice names the click", async (t) => {
   const page = await without(t, whole, partsAfter("first"));
   await goesOn(page, (await event(page)) + 20);
-  await button(page, "Crash the leader").click();
-  await headline(page, /asks for votes/);
   await anchor(page, "Teach").click();
   await page.getByText("Still loading “Teach”").waitFor();
   assert.doesNotMatch(page.url(), /teach/);
@@ -88,45 +86,71 @@ test("an address waits for the part that its screen needs, and for no later one"
   await headline(page, /^Teach with/);
 });
 
-test("an embed asks for the tools only if its item needs them", async () => {
-  for (const [name, part] of Object.entries(LAST_PARTS_OF_EMBEDS)) assert.equal(await lastPartOfEmbed(whole, name), part, name);
+test("a command and a speed wait for their code, and then take effect", async (t) => {
+  const page = await without(t, built, partsAfter("first"));
+  await page.locator("form.command input").fill("x=7");
+  await page.keyboard.press("Enter");
+  await speed(page, "Real time");
+  await page.getByText("Still loading").waitFor();
+  assert.equal(await page.locator(".stage .name").getByText(/7/).count(), 0);
+  page.release();
+  await page.locator(".stage .name").getByText(/7/).first().waitFor();
+  await says(page.locator("#speed option:checked"), /Real time/);
+  assertQuiet(page);
 });
 
-test("a new address waits for the rest without blocking", async (t) => {
+test("a new address waits for the rest", async (t) => {
   const page = await without(t, whole, "rest.wasm");
   await event(page);
   await page.evaluate(() => (location.hash = "#screen=clients"));
   await page.getByText("Still loading").waitFor();
   page.release();
   await says(page.locator("main"), /Show the nodes/);
-  assert.equal(page.blocked, 0);
+  assert.equal(await isStopped(page), false);
   assertQuiet(page);
 });
 
-test("a call into a missing part blocks until it is there, and offers a retry if that fails", async (t) => {
+test("a call into a missing part waits visibly, offers a retry, and then goes on with the visitor's run", async (t) => {
+  const page = await without(t, whole, "rest.wasm", "", { reducedMotion: "reduce" });
+  await button(page, "Crash the leader").click();
+  await addressed(page);
+  const before = await moment(page);
+  await callLastPart(page);
+  await page.getByText("Still loading").waitFor();
+  page.answer = { status: 503 };
+  page.release();
+  await refused(page, /rest\.wasm with status 503/);
+  assert.equal(await page.locator(".crash").count(), 0);
+  page.answer = undefined;
+  await Promise.all([page.waitForEvent("load"), button(page, "Try again").click()]);
+  await nodes(page, /crashed/).waitFor();
+  assert.deepEqual(await moment(page), before);
+});
+
+test("an embed that calls into a missing part starts again at its place, and offers a retry", async (t) => {
+  for (const name of ["run.html", "sandboxed.html"]) {
+    const page = await without(t, whole, "rest.wasm", name);
+    const element = elements(page);
+    const { hash } = await call(element, "seek", 50);
+    await callLastPart(await frameOf(element));
+    page.isOffline = true;
+    page.release();
+    await says(element.getByRole("alert"), /rest\.wasm could not be loaded/);
+    page.isOffline = false;
+    await button(element, "Try again").click();
+    assert.equal((await call(element, "pause")).hash, hash);
+  }
+});
+
+test("a truncated part is named in plain words, above an open dialog", async (t) => {
   const page = await without(t, whole, "rest.wasm");
-  await event(page);
-  page.isOffline = true;
-  page.once("dialog", (dialog) => ((page.isOffline = false), dialog.accept()));
-  await (await blockingLoader(page)).evaluate((load) => load());
-  assert.deepEqual([await page.evaluate((part) => window.playgroundParts.has(part), PART.rest), page.blocked], [true, 2]);
-  await goesOn(page, await event(page));
-});
-
-test("if the visitor declines that retry, the page links to the run", async (t) => {
-  const page = await without(t, whole, partsAfter("first"));
-  await event(page);
-  page.isOffline = true;
-  await (await blockingLoader(page)).evaluate((load) => void setTimeout(load));
-  assert.match(await page.locator(".crash a").first().getAttribute("href"), /^#v2\./);
-});
-
-test("a sandboxed frame, which cannot ask for that retry, shows the link to its run", async (t) => {
-  const page = await without(t, whole, "rest.wasm", "sandboxed.html");
-  const frame = await frameOf(elements(page));
-  page.isOffline = true;
-  await (await blockingLoader(frame)).evaluate((load) => void setTimeout(load));
-  assert.match(await frame.getByLabel("Link to the run").inputValue(), /^http.*#v2\./);
+  await page.locator("#add-fault").click();
+  page.answer = { contentType: "application/wasm", body: readFileSync(join(DIST, "rest.wasm")).subarray(0, 6) };
+  page.release();
+  await refused(page.getByRole("dialog"), /rest\.wasm has arrived incomplete or damaged\. Try again$/);
+  page.answer = undefined;
+  await button(page, "Try again").click();
+  await page.locator(".not-loaded").waitFor({ state: "detached" });
 });
 
 test("keys that wait all count, and an embed's command fails instead of waiting for a missing part", async (t) => {
@@ -147,7 +171,7 @@ test("keys that wait all count, and an embed's command fails instead of waiting 
 
 test("after a failed download the run goes on, and a retry completes the click that waits", async (t) => {
   const page = await without(t, whole, partsAfter("first"));
-  await button(page, "Crash the leader").click();
+  await event(page);
   page.isOffline = true;
   page.release();
   await refused(page, /runs\.wasm could not be loaded/);
@@ -158,19 +182,15 @@ test("after a failed download the run goes on, and a retry completes the click t
   page.isOffline = false;
   await button(page, "Try again").click();
   await details(page).waitFor();
-  await nodes(page, /crashed/).waitFor();
   assert.equal(await page.locator(".not-loaded").count(), 0);
 });
 
-test("the built parts give the right results, whichever of them the page has to block for", async (t) => {
-  const page = await without(t, built, partsAfter("first"));
-  await button(page, "Crash the leader").click();
-  await headline(page, /asks for votes/);
-  assert.equal(await page.evaluate(isPositionPossible), true);
-  await (await blockingLoader(page)).evaluate((load) => load());
-  assert.equal(page.blocked, PART.rest, "each later part is requested once");
-  await anchor(page, "Teach").click();
-  await headline(page, /^Teach with/);
+test("the library waits for the page's missing parts, and the built parts give the right result", async (t) => {
+  const page = await without(t, built, partsAfter("runs"), "", { reducedMotion: "reduce" });
+  await event(page);
+  const answer = page.evaluate(isPositionPossible);
+  page.release();
+  assert.equal(await answer, true);
   assertQuiet(page);
 });
 

@@ -293,7 +293,8 @@ impl WorkerHandle {
             let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
             if event.data().is_null() {
                 // `worker.js` sends `null` to request the compiled WebAssembly module.
-                let _ = sender.post_message(&parts::compiled());
+                let sender = sender.clone();
+                yew::platform::spawn_local(async move { _ = sender.post_message(&parts::compiled().await) });
             } else if let Some(reply) = decode(&event.data()) {
                 on_reply(&sender, reply);
             }

@@ -1,8 +1,8 @@
 //! Loads the WebAssembly program in chunks, called *parts*, so that the page can start before all of it has arrived.
 //! `tools/bundler/split/` splits the program, and `www/scripts/loader/parts.js` links the parts at run time.
 //!
-//! A call into a missing part blocks the page until that part has arrived. To avoid this, the page works out which part
-//! a URL needs, and loads it first.
+//! A call into a missing part stops the program, and the page reloads once all parts have arrived. To avoid this, the
+//! page works out which part a URL needs, and loads it first.
 
 use crate::route::{Destination, Layout, Page, Route};
 use consensus_protocols::protocols::registry;
@@ -15,8 +15,8 @@ use wasm_bindgen_futures::JsFuture;
 // These functions throw if the program was not split.
 #[wasm_bindgen(js_namespace = playgroundParts)]
 extern "C" {
-    #[wasm_bindgen(js_name = loadBlocking)]
-    fn load_blocking(part: u8);
+    #[wasm_bindgen(js_name = requirePart)]
+    fn require_part(part: u8);
 
     #[wasm_bindgen(catch)]
     fn load(part: u8) -> Result<Promise, JsValue>;
@@ -87,15 +87,16 @@ impl Part {
     }
 }
 
-/// Loads all remaining parts synchronously. This export also stops the linker from dropping the import `loadBlocking`,
-/// which the splitter's stubs call.
+/// Does what a call into the last part does. This export stops the linker from dropping the import `requirePart`, which
+/// the splitter's stubs call.
 #[allow(unreachable_pub, reason = "wasm-bindgen exports only public functions")]
-#[wasm_bindgen(js_name = joinRest, skip_typescript)]
-pub fn join_rest() {
-    load_blocking(Part::Rest as u8);
+#[wasm_bindgen(js_name = requireRest, skip_typescript)]
+pub fn require_rest() {
+    require_part(Part::Rest as u8);
 }
 
 /// Returns the compiled modules to pass to a web worker, or the single module if the program was not split.
-pub(crate) fn compiled() -> JsValue {
+pub(crate) async fn compiled() -> JsValue {
+    Part::Rest.load().await;
     modules().unwrap_or_else(|_| wasm_bindgen::module())
 }

@@ -76,13 +76,12 @@ async fn load_first_parts() {
     }
 }
 
-/// Loads the remaining WebAssembly in the background once the first screen has loaded. An embed omits the tools.
+/// Loads the remaining WebAssembly in the background once the first screen has loaded.
 #[hook]
-fn use_later_parts(screen: &Screen, embed: bool) {
-    let part = if embed { Part::Embeds } else { Part::Rest };
+fn use_later_parts(screen: &Screen) {
     use_effect_with(matches!(screen, Screen::Loading(_, None)), move |is_loading| {
         if !is_loading {
-            yew::platform::spawn_local(part.load());
+            yew::platform::spawn_local(Part::Rest.load());
         }
     });
 }
@@ -120,7 +119,7 @@ fn Page(properties: &AppProps) -> Html {
     let embed = properties.embed;
     let layout = state.layout;
 
-    use_later_parts(&state.screen, embed);
+    use_later_parts(&state.screen);
     use_address(&cx, &run, &state);
     use_title(&library, &state);
     use_activity(&cx, &run, &state);

@@ -7,7 +7,7 @@ export function installDriver() {
   const { instantiate } = WebAssembly;
   WebAssembly.instantiate = async (...parameters) => {
     const instance = await instantiate(...parameters);
-    if (instance.exports?.joinRest) ({ exports } = instance);
+    if (instance.exports?.requireRest) ({ exports } = instance);
     return instance;
   };
 

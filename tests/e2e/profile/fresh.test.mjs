@@ -4,22 +4,20 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { anchor, assertQuiet, button, goesOn, headline, nodes, open, setUp, until } from "../lib.mjs";
 import { call, elements, frameOf } from "../notes.mjs";
-import { EMBEDDING_PAGES, event, LAST_PARTS_OF_EMBEDS, lastPartOfEmbed, partsAfter, without } from "../parts.mjs";
+import { EMBEDDING_PAGES, event, isStopped, partsAfter, without } from "../parts.mjs";
 import { OPENING_CLICKS, PROTOCOLS } from "./visits.mjs";
 
-const STALE = "the page had to block for missing code; run `cargo xtask profile`";
+const STALE = "the page had to stop for missing code; run `cargo xtask profile`";
 
 let stage;
 before(async () => (stage = await setUp({ pages: EMBEDDING_PAGES })));
 after(() => stage?.tearDown());
 
-test("the first part plays the opening run and its election, and a click waits for the rest", async (t) => {
+test("the first part plays the opening run, and a click waits for the rest", async (t) => {
   for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 740 }]) {
     const page = await without(t, stage, partsAfter("first"), "", { viewport });
-    await goesOn(page, (await event(page)) + 20);
-    await button(page, "Crash the leader").click();
-    await headline(page, /asks for votes/);
-    assert.equal(page.blocked, 0, STALE);
+    await goesOn(page, (await event(page)) + 60);
+    assert.equal(await isStopped(page), false, STALE);
     const hasMenu = await page.locator("#site-menu").isVisible();
     await (hasMenu ? page.locator("#site-menu") : anchor(page, "Teach")).click();
     await page.getByText("Still loading").waitFor();
@@ -45,7 +43,7 @@ test("a link to a run plays without the later parts, and another screen waits fo
     const first = await event(page);
     if (address.includes("#")) await button(page, "Play").click();
     await goesOn(page, first + 20);
-    assert.equal(page.blocked, 0, `${address}: ${STALE}`);
+    assert.equal(await isStopped(page), false, `${address}: ${STALE}`);
     await page.context().close();
   }
   for (const [address, title] of [["?challenge=nobody-leads", /./], ["?page=teach", /^Teach with/]]) {
@@ -55,7 +53,7 @@ test("a link to a run plays without the later parts, and another screen waits fo
     page.release();
     await event(page);
     await headline(page, title);
-    assert.equal(page.blocked, 0, `${address}: ${STALE}`);
+    assert.equal(await isStopped(page), false, `${address}: ${STALE}`);
   }
 });
 
@@ -68,22 +66,19 @@ test("each protocol, a lesson and a slide play without the later parts", async (
     const first = await event(page);
     await page.evaluate(() => document.querySelector("#play[aria-label=Play]")?.click());
     await goesOn(page, first);
-    assert.equal(page.blocked, 0, `${address}: ${STALE}`);
+    assert.equal(await isStopped(page), false, `${address}: ${STALE}`);
     await page.context().close();
   }
 });
 
-test("the first part sends a command and lists the protocols, and the next one plays them", async (t) => {
-  const page = await without(t, stage, "runs.wasm");
-  await page.route(`**/${partsAfter("runs")}*`, () => {});
-  await page.locator("form.command input").pressSequentially("x=7");
-  await page.keyboard.press("Enter");
-  await page.locator(".stage .name").getByText(/7/).first().waitFor();
+test("the second part plays an election and another protocol", async (t) => {
+  const page = await without(t, stage, partsAfter("runs"));
+  await button(page, "Crash the leader").click();
+  await headline(page, /asks for votes/);
   await page.locator("#protocol").click();
   await page.locator("#protocol-vr").click();
-  page.release();
   await nodes(page, /, primary/).first().waitFor();
-  assert.equal(page.blocked, 0, STALE);
+  assert.equal(await isStopped(page), false, STALE);
 });
 
 test("the controls of the opening run need only the part that loads next, and the notice names a click that waits", async (t) => {
@@ -92,28 +87,16 @@ test("the controls of the opening run need only the part that loads next, and th
   for (const [control, result] of OPENING_CLICKS) {
     await page.locator(control).click();
     await page.locator(result).waitFor();
-    assert.equal(page.blocked, 0, `${control}: ${STALE}`);
+    assert.equal(await isStopped(page), false, `${control}: ${STALE}`);
   }
   await anchor(page, "Teach").click();
   await page.locator("#play").click();
   await page.getByText("Still loading “Teach”").waitFor();
 });
 
-test("an embed plays without the later parts, and loads the tools only for an item that needs them", async (t) => {
+test("an embed plays without the later parts", async (t) => {
   const page = await without(t, stage, partsAfter("runs"), "run.html");
   const frame = await frameOf(elements(page));
   await goesOn(frame, (await call(elements(page), "play")).event);
-  assert.equal(page.blocked, 0, STALE);
-
-  for (const [name, part] of Object.entries(LAST_PARTS_OF_EMBEDS)) assert.equal(await lastPartOfEmbed(stage, name), part, `${name}: ${STALE}`);
-});
-
-test("a tool is in the last part, so a call of it blocks until that part is there", async (t) => {
-  const page = await without(t, stage, "rest.wasm");
-  await event(page);
-  page.isOffline = true;
-  page.once("dialog", (dialog) => ((page.isOffline = false), dialog.accept()));
-  const possible = await page.evaluate(async () => (await import("./playground.js")).position("S1: 1 1\nS2: 1\nS3: 1").possible);
-  assert.deepEqual([possible, page.blocked], [true, 2]);
-  await goesOn(page, await event(page));
+  assert.equal(await isStopped(frame), false, STALE);
 });

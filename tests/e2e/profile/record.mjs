@@ -7,7 +7,7 @@ import binaryen from "binaryen";
 import { unsplit } from "../../../tools/bundler/split/index.mjs";
 import { functionsOf, readModule } from "../../../tools/bundler/split/module.mjs";
 import { formatProfile, PROFILE } from "../../../tools/bundler/split/profile.mjs";
-import { functionNames, functionSizes, withoutNames } from "../../../tools/bundler/split/sections.mjs";
+import { functionBodies, functionNames, withoutNames } from "../../../tools/bundler/split/sections.mjs";
 import { stampProgram } from "../../../tools/bundler/stamps.mjs";
 import { open, setUp } from "../lib.mjs";
 import { DIST } from "../server.mjs";
@@ -59,7 +59,7 @@ for (const [name, bytes] of unsplit(instrument(program)).parts) writeFileSync(jo
 const stage = await setUp({ folder, base: "/playground/", pages: PAGES, cache: true });
 try {
   const ranIn = await record(VISITS);
-  const functions = functionSizes(program).map((bytes, index) => ({ name: names[imports + index] ?? "", bytes, ranIn: ranIn[imports + index] }));
+  const functions = functionBodies(program).map(({ length: bytes }, index) => ({ name: names[imports + index] ?? "", bytes, ranIn: ranIn[imports + index] }));
   writeFileSync(PROFILE, formatProfile(functions));
 } finally {
   await stage.tearDown();

@@ -1,17 +1,18 @@
 // Cuts a program into parts: `node tools/bundler/split/cut.mjs PROGRAM PROFILE PART…`.
 //
-// The first part has the imports, the exports and the data of the whole program, so wasm-bindgen's JavaScript starts it as usual.
+// The first part has the imports and the exports of the whole program, so wasm-bindgen's JavaScript starts it as usual.
 // A part imports the functions of earlier parts. For a function of a later part, it has a stub that calls through a table, and the
 // later part fills that table when it is added.
 import binaryen from "binaryen";
 import { readFileSync, writeFileSync } from "node:fs";
 import { PART } from "../../../www/scripts/loader/names.mjs";
+import { splitData } from "./data.mjs";
 import { all, exportsOf, functionsOf, readModule, segmentsOf } from "./module.mjs";
 import { readProfile } from "./profile.mjs";
-import { functionNames, functionSizes, withoutNames } from "./sections.mjs";
+import { functionBodies, functionNames, withoutNames } from "./sections.mjs";
 
-/** The import of `src/browser/platform/parts.rs` that adds a missing part. */
-const LOAD = "loadBlocking";
+/** The import of `src/browser/platform/parts.rs` that stops the program if a part is missing. */
+const REQUIRE = "requirePart";
 const START = "__wbindgen_start";
 /** The module from which a part imports the exports of the earlier ones. */
 const EARLIER = "earlier";
@@ -35,15 +36,16 @@ function cut(program, earliestPart) {
   const modules = Object.values(PART).map(() => readModule(withoutNames(program)));
   const [first, ...later] = modules;
   const functions = functionsOf(first);
+  const pages = first.getMemoryInfo().initial;
   const imports = functions.filter(({ module }) => module);
-  const load = imports.find(({ base }) => base?.includes(LOAD));
-  if (!load) throw new Error(`it does not import ${LOAD}`);
+  const require = imports.find(({ base }) => base?.includes(REQUIRE));
+  if (!require) throw new Error(`it does not import ${REQUIRE}`);
 
-  const [names, sizes] = [functionNames(program), functionSizes(program)];
+  const [names, bodies] = [functionNames(program), functionBodies(program)];
   const calledIndirectly = new Set(segmentsOf(first).flatMap(({ data }) => data));
   const earliest = new Map(
     functions.map(({ name }, index) => {
-      const isMovable = sizes[index - imports.length] > (calledIndirectly.has(name) ? STUB_BYTES : HELPER_BYTES);
+      const isMovable = bodies[index - imports.length]?.length > (calledIndirectly.has(name) ? STUB_BYTES : HELPER_BYTES);
       return [name, isMovable ? earliestPart(names[index] ?? "") : PART.first];
     }),
   );
@@ -73,10 +75,26 @@ function cut(program, earliestPart) {
       }
       const slots = entries[partOf(name)];
       if (!slots.includes(name)) slots.push(name);
-      replaceByStub(module, callee, { part: partOf(name), slot: slots.indexOf(name) }, load);
+      replaceByStub(module, callee, { part: partOf(name), slot: slots.indexOf(name) }, require);
     }
   }
+  const code = modules.map((module) => bodies.filter((_, index) => owners.get(functions[imports.length + index].name) === module));
+  for (const [part, segments] of splitData(program, first, code)?.entries() ?? []) setData(modules[part], segments, part, pages);
   return modules.map((module) => module.emitBinary());
+}
+
+/**
+ * Replaces the static data of a part.
+ * @param {binaryen.Module} module
+ * @param {import("./data.mjs").Segment[]} segments
+ * @param {number} part
+ * @param {number} pages The initial size of the memory.
+ */
+function setData(module, segments, part, pages) {
+  const active = segments.map(({ address, bytes }) => ({ offset: module.i32.const(address), data: bytes }));
+  if (part === PART.first) module.removeExport("memory");
+  module.setMemory(pages, -1, part === PART.first ? "memory" : null, active, false, false, "0");
+  if (part !== PART.first) module.addMemoryImport("0", EARLIER, "memory");
 }
 
 /**
@@ -117,21 +135,21 @@ function importFunctions(module, foreign) {
 }
 
 /**
- * Makes a function call the one in a slot of a part's table, after it has loaded that part if the slot is empty.
+ * Makes a function call the one in a slot of a part's table, or stop the program if the slot is empty.
  * @param {binaryen.Module} module
  * @param {binaryen.FunctionInfo} callee
  * @param {{part: number, slot: number}} target
- * @param {binaryen.FunctionInfo} load
+ * @param {binaryen.FunctionInfo} require
  */
-function replaceByStub(module, { name, params, results }, { part, slot }, load) {
+function replaceByStub(module, { name, params, results }, { part, slot }, require) {
   const table = tableOf(part);
-  if (!module.getFunction(load.name)) module.addFunctionImport(load.name, EARLIER, load.name, load.params, load.results);
+  if (!module.getFunction(require.name)) module.addFunctionImport(require.name, EARLIER, require.name, require.params, require.results);
   const isEmpty = module.ref.is_null(module.table.get(table, module.i32.const(slot), binaryen.funcref));
-  const loadIfEmpty = module.if(isEmpty, module.call(load.name, [module.i32.const(part)], binaryen.none));
+  const stopIfEmpty = module.if(isEmpty, module.call(require.name, [module.i32.const(part)], binaryen.none));
   const operands = binaryen.expandType(params).map((type, index) => module.local.get(index, type));
   const call = module.call_indirect(table, module.i32.const(slot), operands, params, results);
   module.removeFunction(name);
-  module.addFunction(name, params, results, [], module.block(null, [loadIfEmpty, call], results));
+  module.addFunction(name, params, results, [], module.block(null, [stopIfEmpty, call], results));
 }
 
 /**

@@ -10,8 +10,6 @@ import { withoutNames } from "./sections.mjs";
 
 /** A split takes seconds. One that takes this long is given up. */
 const PATIENCE_MS = 5 * 60_000;
-/** Chromium rejects a blocking compilation of a larger module, and any later part may need one. */
-const MAX_PART_BYTES = 8 << 20;
 const EMPTY = Buffer.from("\0asm\x01\0\0\0");
 
 /**
@@ -25,20 +23,15 @@ export const unsplit = (whole) => ({ whole, parts: new Map(PART_FILES.map((name,
  * split stays whole, with a warning. Binaryen runs in a process of its own, because it may abort or hang on what it does not know.
  * @param {Buffer} program
  */
-export function split(program, { profile = PROFILE, warn = console.warn, timeout = PATIENCE_MS, maxPartBytes = MAX_PART_BYTES } = {}) {
+export function split(program, { profile = PROFILE, warn = console.warn, timeout = PATIENCE_MS } = {}) {
   const folder = mkdtempSync(join(tmpdir(), "split-"));
   try {
     writeFileSync(join(folder, PROGRAM), program);
     const script = fileURLToPath(new URL("cut.mjs", import.meta.url));
     const options = /** @type {const} */ ({ cwd: folder, encoding: "utf8", timeout, killSignal: "SIGKILL" });
     const { status, error, stderr } = spawnSync(process.execPath, [script, PROGRAM, profile, ...PART_FILES], options);
-    let cause = error?.message ?? stderr.trim().split("\n")[0].slice(0, 200);
-    if (status === 0) {
-      const parts = new Map(PART_FILES.map((name) => [name, readFileSync(join(folder, name))]));
-      const tooLarge = [...parts].slice(PART.first + 1).find(([, bytes]) => bytes.length > maxPartBytes);
-      if (!tooLarge) return { whole: withoutNames(program), parts };
-      cause = `${tooLarge[0]} would have more than ${maxPartBytes} bytes`;
-    }
+    if (status === 0) return { whole: withoutNames(program), parts: new Map(PART_FILES.map((name) => [name, readFileSync(join(folder, name))])) };
+    const cause = error?.message ?? stderr.trim().split("\n")[0].slice(0, 200);
     warn(`Warning: the program could not be split (${cause}). The page works, but takes more than twice as long to start.`);
     return unsplit(withoutNames(program));
   } finally {

@@ -10,7 +10,7 @@ const HEADER_BYTES = 8;
  * @param {Buffer} bytes
  * @param {number} at
  */
-function number(bytes, at) {
+export function number(bytes, at) {
   let value = 0;
   for (let length = 0; length < 5; length++) {
     const byte = bytes.readUInt8(at + length);
@@ -24,7 +24,7 @@ function number(bytes, at) {
  * @param {Buffer} program
  * @param {number} offset Where the first section starts.
  */
-function sections(program, offset = HEADER_BYTES) {
+export function sections(program, offset = HEADER_BYTES) {
   const all = [];
   for (let at = offset; at < program.length; ) {
     const [size, start] = number(program, at + 1);
@@ -42,19 +42,29 @@ export const withoutNames = (program) =>
   Buffer.concat([program.subarray(0, HEADER_BYTES), ...sections(program).filter(({ id }) => id !== CUSTOM).map(({ whole }) => whole)]);
 
 /**
- * Returns the size in bytes of each function that a program defines.
+ * Returns the content of a custom section after its title.
+ * @param {Buffer} program
+ * @param {string} name
+ */
+export function customSection(program, name) {
+  const title = Buffer.from([name.length, ...Buffer.from(name)]);
+  return sections(program).find(({ id, content }) => id === CUSTOM && title.equals(content.subarray(0, title.length)))?.content.subarray(title.length);
+}
+
+/**
+ * Returns the code of each function that a program defines.
  * @param {Buffer} program
  */
-export function functionSizes(program) {
+export function functionBodies(program) {
   const code = sections(program).find(({ id }) => id === CODE)?.content;
   if (!code) return [];
-  const sizes = [];
+  const bodies = [];
   for (let [, at] = number(code, 0); at < code.length; ) {
     const [size, start] = number(code, at);
-    sizes.push(size);
     at = start + size;
+    bodies.push(code.subarray(start, at));
   }
-  return sizes;
+  return bodies;
 }
 
 /**
@@ -62,9 +72,8 @@ export function functionSizes(program) {
  * @param {Buffer} program
  */
 export function functionNames(program) {
-  const title = Buffer.from("\x04name");
-  const section = sections(program).find(({ id, content }) => id === CUSTOM && title.equals(content.subarray(0, title.length)));
-  const map = section && sections(section.content, title.length).find(({ id }) => id === FUNCTION_NAMES)?.content;
+  const section = customSection(program, "name");
+  const map = section && sections(section, 0).find(({ id }) => id === FUNCTION_NAMES)?.content;
   /** @type {string[]} */
   const names = [];
   if (!map) return names;

@@ -44,6 +44,7 @@ export class PlaygroundElement extends HTMLElement {
   #showing;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #resting;
+  #isRestarted = false;
   #distance = new Distance(this, () => this.#followDistance());
   #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#followSize()));
 
@@ -210,9 +211,10 @@ export class PlaygroundElement extends HTMLElement {
     const connection = new Connection(content, (report) => this.#receive(showing, report));
     showing.connection = connection;
     this.#view.attach(connection.frame);
-    const late = setTimeout(() => this.#view.error(words.notStarted(content.address.href.split("?")[0])), PATIENCE_MS);
+    const notStarted = words.notStarted(content.address.href.split("?")[0]);
+    const late = setTimeout(() => showing === this.#showing && this.#view.error(notStarted, () => this.#restart()), PATIENCE_MS);
     await connection.started.finally(() => clearTimeout(late));
-    await connection.send("configure", { theme: this.#wantedTheme(), lecture: this.hasAttribute("lecture") });
+    await connection.send("configure", { theme: this.#wantedTheme(), lecture: this.hasAttribute("lecture"), whole: this.#isRestarted });
     await connection.open(content, { place: showing.place });
     showing.printable = this.#renewPaper(showing);
     const settings = { fit: true, keep: true, clicker: Boolean(this.closest(".reveal")), theme: this.#wantedTheme() };
@@ -260,11 +262,17 @@ export class PlaygroundElement extends HTMLElement {
     else if (report.playground === "key") {
       const { key, keyCode } = report;
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key, keyCode, bubbles: true, cancelable: true }));
-    } else if (report.playground === "ready") {
-      // The reader has reloaded the frame, which has lost its content.
-      this.#end();
-      this.#begin();
+    } else if (report.playground === "ready" || report.playground === "stopped") {
+      // The reader has reloaded the frame, or its program lacks a part. Either way, it has lost its content.
+      this.#restart();
     }
+  }
+
+  /** Shows the content in a new frame, which waits for its whole program. */
+  #restart() {
+    this.#isRestarted = true;
+    this.#end();
+    this.#begin();
   }
 
   /**
@@ -315,7 +323,7 @@ export class PlaygroundElement extends HTMLElement {
     if (showing !== this.#showing || showing.error) return;
     showing.error = error;
     showing.connection?.close();
-    this.#view.error(error.message);
+    this.#view.error(error.message, showing.connection && (() => this.#restart()));
     this.#emit("error", error.message);
   }
 

@@ -53,8 +53,9 @@ export function compute(content, isWanted, place) {
   const queue = hidden.get(key) ?? { connection: start(plain), last: Promise.resolve() };
   const job = queue.last.then(async () => {
     if (!isWanted()) return undefined;
-    await queue.connection.open(content, { address: content.inAddress ? search + hash : undefined, place });
     // The element can still play if the code for figures cannot be loaded.
+    if (!(await queue.connection.send("configure", { whole: true }).catch(() => false))) return undefined;
+    await queue.connection.open(content, { address: content.inAddress ? search + hash : undefined, place });
     return queue.connection.send("paper").catch(() => undefined);
   });
   const last = job

@@ -18,12 +18,13 @@ iframe { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 6p
 .box:not(.ready) iframe { opacity: 0; pointer-events: none; }
 .box > p { margin: 0; padding: 12px 16px; font: 16px/1.45 system-ui, sans-serif; text-align: start; overflow-wrap: anywhere; }
 .error > p { border-inline-start: 4px solid #c8551b; }
+button { min-height: 32px; margin: 8px 20px; font: 16px system-ui, sans-serif; }
 img { display: none; max-width: 100%; max-height: 100%; margin: auto; }
 .loading img[src] { display: block; opacity: 0.4; }
 .ready > p, .loading[data-figure] > p, .box > .unprinted, .words, slot, ::slotted(:not([data-at], [data-event])) { display: none; }
 @media print {
   :host { height: auto !important; }
-  iframe, .loading > p { display: none; }
+  iframe, button, .loading > p { display: none; }
   .box img[src] { display: block; max-height: 85vh; opacity: 1; }
   .words, slot { display: block; font: 10pt/1.35 system-ui, sans-serif; text-align: start; }
   .words :is(p, ul, ol, dl, table) { margin-block: 0.4em; }
@@ -47,6 +48,7 @@ export class View {
   #host;
   #box = document.createElement("div");
   #sentence = document.createElement("p");
+  #retry = Object.assign(document.createElement("button"), { type: "button", textContent: words.TRY_AGAIN });
   #figure = new Image();
   #words = Object.assign(document.createElement("div"), { className: "words" });
   /** Holds the height. A style attribute on the element would overrule the host's rules. */
@@ -107,10 +109,12 @@ export class View {
   /**
    * Shows a sentence in place of the content.
    * @param {string} sentence
+   * @param {() => void} [retry]
    */
-  error(sentence) {
+  error(sentence, retry) {
     this.paper(undefined);
     this.#show("error", sentence);
+    if (retry) this.#sentence.after(Object.assign(this.#retry, { onclick: retry }));
   }
 
   /**
@@ -181,7 +185,7 @@ export class View {
   }
 
   #hasFocus() {
-    return this.#frame !== undefined && this.#root.activeElement === this.#frame;
+    return this.#root.activeElement !== null && [this.#frame, this.#retry].some((element) => element === this.#root.activeElement);
   }
 
   /**
@@ -194,6 +198,7 @@ export class View {
     if (state === "loading") this.#box.tabIndex = 0;
     else this.#box.removeAttribute("tabindex");
     this.#sentence.textContent = sentence;
+    this.#retry.remove();
     if (state === "error") this.#sentence.setAttribute("role", "alert");
     else this.#sentence.removeAttribute("role");
     if (this.#frame) this.#frame.inert = state !== "ready";

@@ -2,6 +2,7 @@
 
 export const TITLE = "Consensus playground";
 export const LOADING = "Loading the consensus playground …";
+export const TRY_AGAIN = "Try again";
 export const NOT_PRINTED = "This figure was not ready. Wait a moment, then print again.";
 export const NO_PAGE = 'The address of the playground is unknown: load embed.js with <script src>, or name it as page="…".';
 export const FROM_DISK =

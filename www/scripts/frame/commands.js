@@ -62,7 +62,7 @@ export function commands(remote, { height, sight, places, forwardKeys }) {
   /** The times at which the author wants a clicker to stop, from the opening moment on. Empty for the run's own stops. */
   let ownStops = /** @type {number[]} */ ([]);
 
-  /** Waits until the last call has taken effect, which the FLP scheduler can delay. */
+  /** Waits until the last call has taken effect, which a long simulation can delay. */
   async function planned() {
     while (remote.isPlanning()) await waitBriefly();
   }

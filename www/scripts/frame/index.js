@@ -1,5 +1,5 @@
 // The page's side of a frame: it obeys the page around it, and reports to it. `src/browser/embed/host.rs` loads this in frames only.
-import { loadCodeFor } from "./code.js";
+import { loadCodeFor, programParts } from "./code.js";
 import { promptCollector } from "./collector.js";
 import { commands } from "./commands.js";
 import { Height } from "./height.js";
@@ -61,6 +61,7 @@ export function connect(remote) {
     if (data.playground === "paper") await loadCodeFor(remote, data).catch(() => {});
     queue = queue.then(() => obey(data));
   });
+  programParts()?.addEventListener("stopped", () => post({ playground: "stopped" }));
   addEventListener("playground-result", (event) => {
     post({ playground: "result", result: /** @type {CustomEvent} */ (event).detail });
   });

@@ -52,6 +52,7 @@
  * @typedef {{playground: "ready", status: Status, error?: string}
  *   | {playground: "reply", id: unknown, result?: any, error?: string}
  *   | {playground: "change", status: Status}
+ *   | {playground: "stopped"}
  *   | {playground: "height", height: number}
  *   | {playground: "place", place?: Place}
  *   | {playground: "result", result: object}

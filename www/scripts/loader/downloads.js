@@ -1,22 +1,30 @@
 // Downloads the later parts of the program. After a failure the run goes on, and the visitor can try again.
 import { Outdated } from "./deployment.js";
+import { PART } from "./names.mjs";
+import { showNotice } from "./notice.js";
 import { Parts } from "./parts.js";
 
-/** The parts of a page. During a download, the root element has the attribute `data-loading`. */
+/**
+ * The parts of a page. During a download, the root element has the attribute `data-loading`. They send the event `stopped` if the
+ * program calls a function that has not arrived.
+ */
 export class PageParts extends Parts {
   /** @type {Promise<void> | undefined} Resolves when the notice of a failure is removed. */
   #notice;
+  /** Whether the program has called a function that had not arrived, and cannot continue. */
+  isStopped = false;
 
   /** @param {import("./parts.js").PartSource} source */
-  constructor({ compile, compileBlocking }) {
+  constructor({ compile }) {
     const setLoading = (/** @type {boolean} */ isLoading) => document.documentElement.toggleAttribute("data-loading", isLoading);
     super({
       compile(part) {
         setLoading(true);
         return compile(part).finally(() => setLoading(false));
       },
-      compileBlocking,
     });
+    // A stopped program fails again in each of its timers. These listeners precede its own, which would report a crash.
+    for (const type of ["error", "unhandledrejection", "pagehide"]) addEventListener(type, (event) => this.isStopped && stop(event), true);
   }
 
   /**
@@ -28,18 +36,18 @@ export class PageParts extends Parts {
   }
 
   /**
+   * WebAssembly cannot wait in the middle of a call. If the part is missing, the page therefore waits for the whole program, and
+   * starts again from its address, which holds the visitor's changes.
    * @override
    * @param {number} part
    */
-  loadBlocking(part) {
-    while (!this.has(part)) {
-      try {
-        super.loadBlocking(part);
-      } catch (error) {
-        // The program is in the middle of a call, so only a native dialog can wait. If this throws, the page links to the run.
-        if (error instanceof Outdated || !confirm(`${describe(error)} Try again?`)) throw error;
-      }
+  requirePart(part) {
+    if (!this.has(part) && !this.isStopped) {
+      this.isStopped = true;
+      this.dispatchEvent(new Event("stopped"));
+      this.load(PART.rest).then(() => location.reload());
     }
+    super.requirePart(part);
   }
 
   /**
@@ -52,14 +60,14 @@ export class PageParts extends Parts {
     const notice = Object.assign(document.createElement("p"), { className: "not-loaded" });
     notice.setAttribute("role", "alert");
     notice.append(describe(error), " ", button);
-    document.body.prepend(notice);
+    const remove = showNotice(notice);
     await new Promise((resolve) => {
       // The page writes its run into the address as it unloads.
       button.onclick = isOutdated ? () => location.reload() : resolve;
       window.addEventListener("online", resolve, { once: true });
       this.addEventListener("added", resolve, { once: true });
     });
-    notice.remove();
+    remove();
     this.#notice = undefined;
   }
 }
@@ -68,4 +76,13 @@ export class PageParts extends Parts {
 function describe(error) {
   if (error instanceof Outdated) return error.message;
   return `A part of the playground is missing. ${error instanceof Error ? error.message : ""}`;
+}
+
+/**
+ * Keeps an event from the page and from the browser.
+ * @param {Event} event
+ */
+export function stop(event) {
+  event.stopImmediatePropagation();
+  event.preventDefault();
 }

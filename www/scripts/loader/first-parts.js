@@ -3,8 +3,16 @@ import { PART } from "./names.mjs";
 
 /** Returns the last of those parts. The program loads any further one that the address needs. */
 export function lastPartForStart() {
+  // The page may have reloaded because it lacked a part.
+  if (isReload()) return PART.rest;
   if (/[?&]deck=/.test(location.search)) return PART.embeds;
   if (/[?&]lessons?=/.test(location.search)) return PART.lessons;
   // The first part cannot even decode a link.
   return location.search || location.hash ? PART.runs : PART.first;
+}
+
+/** Returns whether this document has replaced itself. */
+export function isReload() {
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+  return navigation?.type === "reload";
 }

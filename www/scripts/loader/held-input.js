@@ -1,13 +1,15 @@
-// Delays a click or a key until the part of the program that handles it has arrived. Meanwhile the run plays on.
+// Delays a click, a key or a choice in a menu until the part of the program that handles it has arrived. Meanwhile the run plays on.
 //
 // `tests/e2e/profile/visits.mjs` operates the controls that are named here, which puts their code into these parts.
+import { stop } from "./downloads.js";
 import { PART } from "./names.mjs";
+import { showNotice } from "./notice.js";
 
 /** The part that a click needs. The first selector that matches an ancestor decides; without one, it needs the rest. */
 const CLICKS = /** @type {const} */ ([
-  [PART.first, "#play, #suggestion.intervenes, #scrub, select, form.command, #protocol, .panel :is(.icon, summary), a[target]"],
-  [PART.runs, ".card[id^=protocol-][aria-pressed]"],
-  [PART.rest, "a[href], .choices.offered, #settings"],
+  [PART.first, "#play, #scrub, select, form.command input, a[target]"],
+  [PART.runs, "#suggestion.intervenes, #protocol, .panel :is(.icon, summary), .card[id^=protocol-][aria-pressed]"],
+  [PART.rest, "a[href], .choices.offered, #settings, form.command"],
   [PART.lessons, ".lesson .choices .card"],
   [PART.embeds, ".embed"],
 ]);
@@ -24,6 +26,9 @@ const RUN_KEYS = /^(Arrow(Left|Right)|Page(Up|Down)|Home|End|[.,clzp])$/;
 /** @param {Event} event */
 const isClickOnControl = ({ type, target }) => type === "click" && target instanceof Element && target.closest(CLICKABLE) !== null;
 
+/** @param {Event} event */
+const isChoice = ({ type }) => type === "input" || type === "change";
+
 /**
  * Returns the key of an event, or "" if it has none or is a shortcut of the browser.
  * @param {Event} event
@@ -39,6 +44,7 @@ function requiredPart(event) {
   const isEmbed = document.querySelector(".embed") !== null;
   const anyScreen = isEmbed ? PART.embeds : PART.rest;
   if (event.type === "popstate" || !(target instanceof Element)) return anyScreen;
+  if (isChoice(event)) return target.matches("select, [type=range]") ? anyScreen : PART.first;
   if (isClickOnControl(event) && target.closest(OPENING_CONTROLS) && document.querySelector(".steady")) return PART.runs;
   if (isClickOnControl(event)) return CLICKS.find(([, selector]) => target.closest(selector))?.[0] ?? PART.rest;
   const key = target.closest("form.command, select") ? "" : plainKey(event);
@@ -66,6 +72,11 @@ function replayOf(event) {
   const { target, type } = event;
   if (event instanceof KeyboardEvent) return () => target?.dispatchEvent(new KeyboardEvent(type, event));
   if (event instanceof MouseEvent) return () => target?.dispatchEvent(new MouseEvent(type, event));
+  if (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) {
+    // A playing run moves its slider meanwhile.
+    const { value } = target;
+    return () => Object.assign(target, { value }).dispatchEvent(new Event(type, event));
+  }
   // The page may write its present run into the address meanwhile.
   const [address, state] = [location.href, history.state];
   return () => {
@@ -75,7 +86,7 @@ function replayOf(event) {
 }
 
 /**
- * Holds back each request whose part is missing, and says so. Keys wait in order, and of several clicks only the last one waits.
+ * Holds back each request whose part is missing, and says so. Keys wait in order. Of other events, only the last of each type waits.
  * @param {import("./downloads.js").PageParts} parts
  */
 export function holdInput(parts) {
@@ -83,7 +94,12 @@ export function holdInput(parts) {
   let held = [];
   const status = Object.assign(document.createElement("p"), { className: "still-loading" });
   status.setAttribute("aria-live", "polite");
-  document.querySelector("#app")?.after(status);
+  const removeStatus = showNotice(status);
+  parts.addEventListener("added", () => parts.has(PART.rest) && !parts.isStopped && removeStatus());
+  parts.addEventListener("stopped", () => {
+    document.querySelector("#app")?.toggleAttribute("inert", true);
+    status.textContent = "Still loading …";
+  });
 
   /** @param {Event[]} events */
   function setHeld(events) {
@@ -102,25 +118,21 @@ export function holdInput(parts) {
 
   /** @param {Event} event */
   async function intercept(event) {
+    if (event.target instanceof Element && event.target.closest(".not-loaded")) return;
+    if (parts.isStopped) return event.stopImmediatePropagation();
     if (continuesHeld(event)) return stop(event);
     const part = requiredPart(event);
     if (parts.has(part)) return;
     stop(event);
     const replay = replayOf(event);
-    setHeld([...held.filter(({ type }) => type !== "click" || event.type !== "click"), event]);
+    setHeld([...held.filter(({ type }) => type !== event.type || type === "keydown"), event]);
     await parts.load(part);
     // The page renders between two requests.
     await new Promise((resolve) => setTimeout(resolve));
-    if (!held.includes(event)) return;
+    if (!held.includes(event) || parts.isStopped) return;
     setHeld(held.filter((other) => other !== event));
     replay();
   }
 
-  for (const type of ["click", "keydown", "popstate"]) addEventListener(type, intercept, { capture: true });
-}
-
-/** @param {Event} event */
-function stop(event) {
-  event.stopImmediatePropagation();
-  event.preventDefault();
+  for (const type of ["click", "keydown", "input", "change", "popstate"]) addEventListener(type, intercept, { capture: true });
 }

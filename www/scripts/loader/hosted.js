@@ -56,7 +56,7 @@ export const source = {
 
   program: () => (compiled ??= compile(PROGRAM)),
 
-  parts: { compile: (part) => compile(PART_FILES[part]), compileBlocking: (part) => compileBlocking(PART_FILES[part]) },
+  parts: { compile: (part) => compile(PART_FILES[part]) },
 
   worker: () => new Worker(address("worker.js", site), { type: "module" }),
 };
@@ -70,33 +70,6 @@ function compile(name) {
   const attempt = async (/** @type {RequestInit} */ options) => checked(await download(name, options));
   // A cache may hold an error, or what the host sent during an upload.
   return shareWithFrames(address(name, site), () => attempt({}).catch(() => attempt({ cache: "reload" })));
-}
-
-/**
- * Blocks the page until a part is there. A call from WebAssembly cannot wait in any other way.
- * @param {string} name
- */
-function compileBlocking(name) {
-  const request = new XMLHttpRequest();
-  request.open("GET", address(name, site), false);
-  // A request that blocks must ask for text. In this character set, the low half of each character is one byte.
-  request.overrideMimeType("text/plain; charset=x-user-defined");
-  try {
-    request.send();
-  } catch (cause) {
-    throw new Error(`${name} could not be loaded.`, { cause });
-  }
-  checkStatus(name, request);
-  const text = request.responseText;
-  return checked(new WebAssembly.Module(new Uint8Array(text.length).map((_, index) => text.charCodeAt(index))));
-}
-
-/**
- * @param {string} name
- * @param {{status: number}} response
- */
-function checkStatus(name, { status }) {
-  if (status >= 400) throw new Error(`The host answers the request for ${name} with status ${status}.`);
 }
 
 /**
@@ -121,7 +94,11 @@ async function download(name, options) {
   const response = await fetch(url, options).catch(async (error) => {
     throw await notLoaded(name, site, error);
   });
-  checkStatus(name, response);
+  if (response.status >= 400) throw new Error(`The host answers the request for ${name} with status ${response.status}.`);
   const streams = response.headers.get("Content-Type") === "application/wasm";
-  return streams ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
+  try {
+    return await (streams ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer()));
+  } catch (cause) {
+    throw new Error(`${name} has arrived incomplete or damaged.`, { cause });
+  }
 }

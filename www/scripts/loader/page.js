@@ -1,5 +1,6 @@
 // Starts the page, or says why it cannot start.
 import { Outdated } from "./deployment.js";
+import { isReload } from "./first-parts.js";
 import { emulateHasSelector } from "./has-fallback.js";
 import { keepCourseOffline, keepOffline } from "./offline.js";
 import { startPageProgram } from "./program.js";
@@ -42,8 +43,7 @@ async function reloadOnce() {
   const again = [location.href, ...startFiles().map(({ url }) => url)];
   // In Chromium, `blob()` may never end for a file that is still being preloaded.
   await Promise.allSettled(again.map(async (url) => (await fetch(url, { cache: "reload" })).arrayBuffer()));
-  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-  if (!navigation || navigation.type === "reload") return false;
+  if (isReload() || performance.getEntriesByType("navigation").length === 0) return false;
   location.reload();
   return true;
 }

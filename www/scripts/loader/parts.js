@@ -1,11 +1,10 @@
 // Joins the parts into which `tools/bundler/split/` has cut the Rust program.
-import { PART } from "./names.mjs";
+import { PART_FILES } from "./names.mjs";
 
 /**
  * Compiles a part, given its number.
  * @typedef {object} PartSource
  * @property {(part: number) => Promise<WebAssembly.Module>} compile
- * @property {(part: number) => WebAssembly.Module} compileBlocking
  */
 
 /** A running program. `src/browser/platform/parts.rs` calls its methods. It sends the event `added` for each part. */
@@ -13,8 +12,8 @@ export class Parts extends EventTarget {
   #source;
   /** @type {WebAssembly.Module[]} The parts that have been added, in their order. */
   #modules = [];
-  /** @type {Promise<WebAssembly.Module>[]} */
-  #downloads = [];
+  /** @type {Promise<void> | undefined} The part that is on its way. */
+  #download;
   /** @type {WebAssembly.Exports} */
   #exports = {};
 
@@ -33,7 +32,7 @@ export class Parts extends EventTarget {
     Reflect.set(globalThis, "playgroundParts", this);
     this.#modules = [first];
     Object.assign(this.#exports, await bindings.default({ module_or_path: first }));
-    for (const module of others) this.#add(module);
+    for (const module of others) await this.#add(module);
     // The splitter has deferred the start, because another part can be added only once these exports are known.
     const { deferredStart } = this.#exports;
     if (typeof deferredStart === "function") deferredStart();
@@ -51,30 +50,31 @@ export class Parts extends EventTarget {
    */
   async tryLoad(part) {
     while (!this.has(part)) {
-      const next = this.#modules.length;
-      const module = await (this.#downloads[next] ??= this.#source.compile(next).finally(() => delete this.#downloads[next]));
-      if (!this.has(next)) this.#add(module);
+      await (this.#download ??= this.#source
+        .compile(this.#modules.length)
+        .then((module) => this.#add(module))
+        .finally(() => (this.#download = undefined)));
     }
   }
 
   /**
-   * Does the same as `tryLoad`, for a function that is called before its part has arrived.
+   * Throws, because the program has called a function of a part that has not arrived. The program cannot continue after that.
    * @param {number} part
    */
-  loadBlocking(part) {
-    while (!this.has(part)) this.#add(this.#source.compileBlocking(this.#modules.length));
+  requirePart(part) {
+    if (!this.has(part)) throw new Error(`${PART_FILES[part]} has not arrived yet.`);
   }
 
-  /** Returns all parts, for a worker. */
+  /** Returns the parts that have arrived, for a worker. */
   modules() {
-    this.loadBlocking(PART.rest);
     return this.#modules;
   }
 
   /** @param {WebAssembly.Module} module */
-  #add(module) {
-    // The instance writes its functions into the first part's table.
-    Object.assign(this.#exports, new WebAssembly.Instance(module, { earlier: this.#exports }).exports);
+  async #add(module) {
+    // The instance writes its functions into the first part's table, and its static data into the memory.
+    const { exports } = await WebAssembly.instantiate(module, { earlier: this.#exports });
+    Object.assign(this.#exports, exports);
     this.#modules.push(module);
     this.dispatchEvent(new Event("added"));
   }

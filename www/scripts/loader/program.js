@@ -12,8 +12,10 @@ import { Parts } from "./parts.js";
  */
 export async function startProgram(program = source.program()) {
   const [bindings, compiled] = await Promise.all([source.load(BINDINGS), program]);
+  // On the playground's own page, the bindings already belong to a program, which may still lack a part.
+  await Reflect.get(globalThis, "playgroundParts")?.tryLoad(PART.rest);
   if (!Array.isArray(compiled)) return void (await bindings.default({ module_or_path: compiled }));
-  const parts = new Parts({ compile: async (part) => compiled[part], compileBlocking: (part) => compiled[part] });
+  const parts = new Parts({ compile: async (part) => compiled[part] });
   await parts.start(bindings, compiled);
 }
 
@@ -26,7 +28,7 @@ export async function startPageProgram(onComplete) {
   // An embed would otherwise ask for this script only after its start.
   if (top !== self) source.load("frame.js").catch(() => {});
   const { compile } = source.parts;
-  // A blocking request bypasses the service worker, and would fail offline. Stored parts load quickly, so none is left for later.
+  // Stored parts load quickly, so none is left for later.
   const lastPart = (await isStored(PART_FILES[PART.rest])) ? PART.rest : lastPartForStart();
   const firstParts = Array.from({ length: lastPart + 1 }, (_, part) => compile(part));
   const [bindings, ...modules] = await Promise.all([source.load(BINDINGS), ...firstParts]);

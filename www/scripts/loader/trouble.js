@@ -79,6 +79,10 @@ export async function explain(known, error) {
   if (!app) return;
   app.textContent = "";
   app.append(sentence);
+  if (missingFeature()) return;
+  const retry = Object.assign(document.createElement("button"), { className: "button retry-start", textContent: "Try again" });
+  retry.addEventListener("click", () => location.reload());
+  app.append(retry);
 }
 
 /** Returns a sentence if the host keeps the page from starting. */
