@@ -26,7 +26,7 @@ test("planning shows its progress, and can be cancelled", async () => {
   const original = await moment(page);
   await lib.openFile(page, scenario(500_000));
   const progress = page.locator(".planning");
-  await says(progress, /The adversary plans its moves: event \d{3}/);
+  await says(progress, /Simulating the run: event [\d,]{3}/);
   await button(progress, "Cancel").click();
   await progress.waitFor({ state: "detached" });
   await lib.choose(page, "Playground");

@@ -15,6 +15,7 @@ use super::runs::Runs;
 use super::{Log, conventions, order, pairing, unread};
 use consensus_simulation::input;
 use indexmap::IndexSet;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read};
 
@@ -87,11 +88,9 @@ impl Reader {
     }
 
     fn read_bytes(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), ReadErrorKind> {
-        if bytes.starts_with(input::GZIP) {
-            let bytes = input::unpacked(bytes.to_vec(), MAX_BYTES as usize)?;
-            return self.read_text(file_name, &bytes);
-        }
-        self.read_text(file_name, bytes)
+        self.begin_file(file_name);
+        self.read_lines(&plain_lines(bytes)?)?;
+        self.end_file()
     }
 
     fn read_stream(&mut self, file_name: &str, source: impl Read) -> Result<(), ReadErrorKind> {
@@ -172,23 +171,18 @@ impl Reader {
         }
     }
 
-    fn read_text(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), ReadErrorKind> {
-        self.begin_file(file_name);
-        if input::has_plain_lines(bytes) {
-            self.read_lines(bytes)?;
-        } else {
-            self.read_lines(input::text(bytes)?.as_bytes())?;
-        }
-        self.end_file()
+    /// Returns the number of events that have been read.
+    pub(crate) fn events(&self) -> usize {
+        self.log.len()
     }
 
-    fn begin_file(&mut self, file_name: &str) {
+    pub(crate) fn begin_file(&mut self, file_name: &str) {
         self.log.files.push(file_name.to_owned());
         self.runs.begin_file();
         self.file = FileState::default();
     }
 
-    fn end_file(&mut self) -> Result<(), ReadErrorKind> {
+    pub(crate) fn end_file(&mut self) -> Result<(), ReadErrorKind> {
         self.finish_object()?;
         self.log.accounting.end_file(self.file.line as usize);
         if self.file.events == 0 {
@@ -200,7 +194,7 @@ impl Reader {
         Ok(())
     }
 
-    fn read_lines(&mut self, bytes: &[u8]) -> Result<(), ReadErrorKind> {
+    pub(crate) fn read_lines(&mut self, bytes: &[u8]) -> Result<(), ReadErrorKind> {
         self.bytes += bytes.len() as u64;
         if self.bytes > MAX_BYTES {
             return Err(ReadErrorKind::TooManyBytes { limit: MAX_BYTES });
@@ -275,6 +269,13 @@ impl Reader {
         }
         Ok(())
     }
+}
+
+/// Returns the content of a file as lines that can be decoded one by one. It is borrowed only if it is unchanged.
+pub(crate) fn plain_lines(bytes: &[u8]) -> Result<Cow<'_, [u8]>, ReadErrorKind> {
+    let is_packed = bytes.starts_with(input::GZIP);
+    let bytes = if is_packed { Cow::Owned(input::unpacked(bytes.to_vec(), MAX_BYTES as usize)?) } else { bytes.into() };
+    if input::has_plain_lines(&bytes) { Ok(bytes) } else { Ok(input::text(&bytes)?.into_owned().into_bytes().into()) }
 }
 
 /// Finds the most specific reason why `log` has no messages.

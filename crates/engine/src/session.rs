@@ -21,7 +21,7 @@ use consensus_simulation::diagnosis::{self, Diagnosis, diagnose};
 use consensus_simulation::properties::Property;
 use consensus_simulation::report::{Report, describe};
 use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb};
-use consensus_simulation::simulation::{Adversary, Branch, Options, Timeline, World};
+use consensus_simulation::simulation::{Adversary, Branch, Limit, Options, Timeline, World};
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -137,7 +137,7 @@ impl Session {
 
     /// Plays all events up to the time `at`, µs.
     pub fn advance(&mut self, at: u64) {
-        while self.next_at().is_some_and(|next| next <= at) && self.step() {}
+        self.timeline.advance(at);
     }
 
     /// Plays all events that are pending at the current time. Under the manual scheduler, this plays the script and
@@ -260,7 +260,9 @@ impl Session {
         let mut recording = Recording::new(self.scenario().clone());
         recording.interventions = self.interventions().to_vec();
         let world = self.world();
-        recording.cursor = world.ended().is_none().then_some(u64::from(world.events()));
+        // Another program may have more memory, and continue the run.
+        let has_fixed_end = world.ended().is_some() && world.cut_short_by() != Some(Limit::Memory);
+        recording.cursor = (!has_fixed_end).then_some(u64::from(world.events()));
         recording
     }
 
@@ -290,6 +292,16 @@ impl Session {
         let trace = self.head().trace();
         let event = trace.events.get(number as usize)?;
         Some(describe(self.head(), event))
+    }
+
+    /// Returns the session that opening its recording after `event` events would give, without replaying all of them.
+    pub fn reopened_at(&self, event: u32) -> Result<Session, SettingsError> {
+        if self.head().options() != Options::default() {
+            return Session::open(Recording { cursor: Some(event.into()), ..self.recording() });
+        }
+        let mut session = Session { timeline: self.timeline.up_to(event), stall_watch: RefCell::default() };
+        session.seek(event);
+        Ok(session)
     }
 
     /// Returns the world after `event` events of the current branch. The cursor does not move.

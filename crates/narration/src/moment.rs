@@ -29,6 +29,7 @@ pub fn open(session: &mut Session) {
     for _ in 0..session.scenario().nodes {
         session.step();
     }
+    session.advance(session.scenario().opens_at_us.unwrap_or(0));
     advance_to_opening(session, u32::MAX);
 }
 

@@ -66,6 +66,12 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
         }
     }
 
+    /// Returns the lowest key.
+    pub fn first_key(&self) -> Option<&K> {
+        let (key, _) = self.chunks.first()?.first()?;
+        Some(key)
+    }
+
     /// Returns the value of `key`.
     pub fn get(&self, key: &K) -> Option<&V> {
         let Location { chunk, index, found } = self.find(key);

@@ -110,10 +110,10 @@ pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, FileError> {
 
 /// Returns the text of a file, as [`text`] does, and the name of its encoding if that is only a guess.
 pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<&'static str>), FileError> {
-    let sample = &bytes[..bytes.len().min(Encoding::ascii_valid_up_to(bytes) + DETECTION_BYTES)];
-    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(sample, sample.len() == bytes.len());
-    let (text, encoding, has_errors) = detector.guess(Some(WESTERN_DOMAIN), Utf8Detection::Allow).decode(bytes);
+    let (text, encoding, has_errors) = match str::from_utf8(bytes) {
+        Ok(text) => (text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text).into(), encoding_rs::UTF_8, false),
+        Err(_) => decode_as_detected(bytes),
+    };
 
     let is_unicode = encoding.output_encoding() == encoding_rs::UTF_8;
     reject_non_text(if is_unicode { text.as_bytes() } else { bytes })?;
@@ -123,6 +123,15 @@ pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<&'static str>), File
         return Err(FileError::Undecodable { encoding: encoding.name() });
     }
     Ok((normalize_lines(text), (!is_unicode).then(|| encoding.name())))
+}
+
+/// Decodes a file that is not valid UTF-8. As a function of its own, it lets a page start without the encodings' tables.
+#[inline(never)]
+fn decode_as_detected(bytes: &[u8]) -> (Cow<'_, str>, &'static Encoding, bool) {
+    let sample = &bytes[..bytes.len().min(Encoding::ascii_valid_up_to(bytes) + DETECTION_BYTES)];
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(sample, sample.len() == bytes.len());
+    detector.guess(Some(WESTERN_DOMAIN), Utf8Detection::Allow).decode(bytes)
 }
 
 /// Returns whether a file that begins with `bytes` can be split into lines before it is decoded.

@@ -10,6 +10,7 @@ pub use crate::simulation::role_binder::Deviation;
 pub use roles::substitute_leader;
 
 use crate::scenario::{Action, Pattern, Scenario, Step, Verb, bounds};
+use crate::simulation::budget::{self, Work};
 use crate::simulation::values::parse_membership;
 use crate::simulation::{Options, StepOrigin, World};
 use crate::sorting::CompactSort;
@@ -20,6 +21,8 @@ use std::sync::Arc;
 
 /// The number of events that are simulated at once to find out which nodes lead at the faults of a script.
 const MAX_BINDING_EVENTS: u32 = 200_000;
+/// The number of events in one step of a [`Binding`].
+const BINDING_STEP_EVENTS: u32 = 256;
 
 /// The faults of a run with their times: those of its script, of its user and of its network.
 #[derive(Clone, Debug)]
@@ -199,14 +202,14 @@ impl FaultReplay {
         let options = Options { trace: false, properties: false };
         let mut world = World::new(Arc::new(self.scenario.clone()), Arc::default(), options).ok()?;
         world.follow_roles(&self.roles);
-        world.has_unbound_steps().then_some(Binding { world })
+        let unbound = world.scenario().clone();
+        world.has_unbound_steps().then(|| Binding { world, unbound, roles: self.roles.clone() })
     }
 
     /// Returns the finished [`binding`](FaultReplay::binding).
     pub fn bound(&self) -> Option<Binding> {
-        let mut binding = self.binding()?;
-        while binding.advance(MAX_BINDING_EVENTS) {}
-        Some(binding)
+        let is_same = |one: &Binding, other: &Binding| one.unbound == other.unbound && one.roles == other.roles;
+        Some(budget::finish(self.binding()?, is_same).unwrap_or_else(|interrupted| *interrupted))
     }
 
     /// Returns whether a step of `source` names only nodes, messages and values that exist in this scenario.
@@ -262,6 +265,19 @@ impl FaultReplay {
 #[derive(Clone)]
 pub struct Binding {
     world: World,
+    /// The scenario before any step was bound. With `roles`, it determines the result.
+    unbound: Arc<Scenario>,
+    roles: FaultRoles,
+}
+
+impl Work for Binding {
+    fn step(&mut self) -> bool {
+        self.advance(BINDING_STEP_EVENTS)
+    }
+
+    fn events(&self) -> u32 {
+        self.world.events()
+    }
 }
 
 impl Binding {

@@ -83,7 +83,7 @@ pub struct Totals {
 pub struct EndReport {
     /// The virtual time, in ms.
     pub at_ms: u64,
-    /// "time", "events", "quiescent", "idle", "error", "expectation" or "running".
+    /// "time", "events", "messages", "memory", "quiescent", "idle", "error", "expectation" or "running".
     pub because: &'static str,
 }
 

@@ -9,12 +9,16 @@ use crate::browser::widgets::file::{Files, OpenFiles, ReadError};
 use crate::browser::widgets::link::{self, Link};
 use crate::browser::widgets::paste_box::PasteBox;
 use crate::route::Destination;
-use consensus_audit::message_log::{self, Naming, OpenError, Opened, words};
+use consensus_audit::message_log::{self, Naming, OpenError, Opened, Opening, words};
+use consensus_presentation::check::words::CANCEL;
+use consensus_simulation::english::thousands;
 use events::{Events, SharedLog};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::prelude::*;
+
+const SLICE_MS: f64 = 30.0;
 
 thread_local! {
     /// The log that the user opened. It is kept here so that it survives navigating to another screen.
@@ -34,7 +38,7 @@ enum LogError {
 enum Shown {
     Log(Rc<Opened>),
     Reading,
-    /// The text box has changed since the last check.
+    /// The text box has changed since the last check, or the user has cancelled it.
     Edited,
     Error(LogError),
 }
@@ -55,16 +59,30 @@ pub(crate) fn MessageLog() -> Html {
         Some(log) => Shown::Log(log),
         None => Opened::example().map_or_else(|error| Shown::Error(error.into()), |log| Shown::Log(Rc::new(log))),
     });
-    let read = {
+    let job = use_state(|| None::<Job>);
+    let begin = {
+        let (shown, job) = (shown.setter(), job.setter());
+        Callback::from(move |opening: Result<Opening, LogError>| match opening {
+            Ok(opening) => job.set(Some(Job(Rc::new(RefCell::new(opening))))),
+            Err(error) => {
+                job.set(None);
+                shown.set(Shown::cached(Err(error)));
+            }
+        })
+    };
+    let read = begin.reform({
         let shown = shown.setter();
-        Callback::from(move |files: Files| {
-            let shown = shown.clone();
+        move |files: Files| {
             CACHED_LOG.take();
             shown.set(Shown::Reading);
-            yew::platform::spawn_local(async move {
-                dom::yield_to_event_loop().await;
-                shown.set(Shown::cached(files.map_err(LogError::Read).and_then(|files| Ok(Opened::read(files)?))));
-            });
+            Ok(Opening::new(files?))
+        }
+    });
+    let done = {
+        let (shown, job) = (shown.setter(), job.setter());
+        Callback::from(move |result: Shown| {
+            job.set(None);
+            shown.set(result);
         })
     };
     let pasted = use_state(String::new);
@@ -76,18 +94,15 @@ pub(crate) fn MessageLog() -> Html {
         }
     });
     let check = read.reform(|text: String| Ok(vec![(words::PASTED.to_owned(), text.into_bytes())]));
-    let edit = {
-        let shown = shown.setter();
-        Callback::from(move |()| shown.set(Shown::Edited))
-    };
+    let edit = done.reform(|()| Shown::Edited);
 
     let log = if let Shown::Log(log) = &*shown { Some(log.clone()) } else { None };
     // Unlike `read`, this skips the loading state, so that the form stays mounted and keeps the focus.
     let rename = {
-        let (shown, log) = (shown.setter(), log.clone());
+        let log = log.clone();
         Callback::from(move |names: Vec<Naming>| {
             if let Some(log) = &log {
-                shown.set(Shown::cached(log.renamed(names).map_err(LogError::Open)));
+                begin.emit(Opening::renamed(log, names).map_err(LogError::Open));
             }
         })
     };
@@ -117,6 +132,11 @@ pub(crate) fn MessageLog() -> Html {
                 <p class="lead">{ lead }</p>
                 <ul class="log-notes">{ for notes.iter().map(list_item) }</ul>
             </div>
+            <div>
+                if let Some(job) = (*job).clone() {
+                    <Progress key={Rc::as_ptr(&job.0).addr()} job={job.clone()} {done} />
+                }
+            </div>
             <p class="aids">
                 <OpenFiles label={words::OPEN} accept=""
                     max_bytes={message_log::MAX_BYTES} class="button" multiple=true {open} />
@@ -133,6 +153,44 @@ pub(crate) fn MessageLog() -> Html {
             <div>{ for events }</div>
             <ul class="soft log-notes">{ for notices.iter().map(list_item) }</ul>
         </section>
+    }
+}
+
+/// A log that is being opened. Clones refer to the same work.
+#[derive(Clone)]
+struct Job(Rc<RefCell<Opening>>);
+
+impl PartialEq for Job {
+    fn eq(&self, other: &Job) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ProgressProps {
+    job: Job,
+    /// Receives what to show once the log is open, or the user has cancelled.
+    done: Callback<Shown>,
+}
+
+/// Opens a log between frames, and renders the progress with a Cancel button.
+#[component]
+fn Progress(ProgressProps { job, done }: &ProgressProps) -> Html {
+    let advance = {
+        let (job, done) = (job.clone(), done.clone());
+        move || {
+            let Some(result) = job.0.borrow_mut().advance().transpose() else { return true };
+            done.emit(Shown::cached(result.map_err(LogError::Open)));
+            false
+        }
+    };
+    dom::use_slices(SLICE_MS, advance, || {});
+    html! {
+        <p class="planning">
+            <progress aria-label={words::READING} />
+            <span>{ format!("{} events", thousands(job.0.borrow().events())) }</span>
+            <button type="button" class="link" onclick={done.reform(|_| Shown::Edited)}>{ CANCEL }</button>
+        </p>
     }
 }
 

@@ -2,8 +2,7 @@
 
 mod choices;
 
-use super::actions::planning::plan_run;
-use super::planning::use_planning;
+use super::planning::use_planned;
 use super::playback::Playback;
 use super::run::use_run;
 use crate::browser::navigation::actions::{close_overlay, open_overlay};
@@ -13,12 +12,13 @@ use crate::browser::platform::dom;
 use crate::browser::widgets::dialog::Dialog;
 use crate::browser::widgets::field::{self, Report, TextField};
 use choices::{Choices, ExportError, FigureType, Format, Pictures};
-use consensus_figures::figure::{Figure, FigureError, Request, WIDTH_MM, episode_names, words};
+use consensus_figures::figure::{FigureError, Request, WIDTH_MM, words};
 use consensus_figures::spacetime::axis;
 use consensus_presentation::forms::number::NumberFormat;
 use consensus_protocols::protocol::MessageKind;
 use consensus_simulation::scenario::bounds;
 use consensus_views::english::upper;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Renders a button that opens the dialog with the type of figure that best suits the run.
@@ -55,34 +55,47 @@ pub(crate) struct FigureDialogProps {
 #[component]
 pub(crate) fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let cx = use_app_context();
+    let player = use_run().player;
+    use_effect_with(Playback::of(&cx), |playback| playback.pause());
+    let request = request.clone();
+    let initial = use_planned((), move || Choices::new(&request, &player.snapshot()), cx.on(close_overlay));
+    html! {
+        <Dialog title={words::TITLE}>
+            { initial.map_or_else(|progress| progress, |initial| html! { <Editor {initial} /> }) }
+        </Dialog>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct EditorProps {
+    initial: Rc<Choices>,
+}
+
+/// Renders the choices, the preview and the buttons that save the figure.
+#[component]
+fn Editor(EditorProps { initial }: &EditorProps) -> Html {
+    let cx = use_app_context();
     let run = use_run();
-    let choices = use_state(|| Choices::new(request, &run));
+    let choices = use_state(|| Choices::clone(initial));
     let save_error = use_state(|| None::<ExportError>);
     let saving = use_state(|| None::<Format>);
     let is_typing = use_state_eq(|| false);
     let page = use_state(|| 0_usize);
     let preview = use_node_ref();
-    use_effect_with(Playback::of(&cx), |playback| playback.pause());
-    let plan = |choices: &Choices| {
-        let choices = choices.clone();
-        plan_run(&cx, move |player| choices.pictures(player))
+    let draw = {
+        let (choices, player) = ((*choices).clone(), run.player.clone());
+        move || choices.pictures(&player.snapshot())
     };
-    let planning = use_planning((*choices).clone(), plan, cx.on(close_overlay));
-    let figure = use_memo(((*choices).clone(), planning.is_none()), |(choices, is_planned)| {
-        if *is_planned { choices.pictures(&run) } else { Ok(Pictures::default()) }
-    });
-    // Only the end of the figure decides which episodes (sections of the run) there are.
-    let has_episodes = choices.figure_type == FigureType::Spacetime && choices.from.is_none() && planning.is_none();
-    let episodes = use_memo((has_episodes, choices.to, choices.counts_events), |_| {
-        if !has_episodes {
-            return words::episodes(&[]);
-        }
-        let with_default_episode = Choices { episode: 0, ..(*choices).clone() };
-        let names = with_default_episode.with_request(&run, |session, now_us, request, options| {
-            Ok(episode_names(&Figure::with(session, now_us, request, options)?))
-        });
-        words::episodes(&names.unwrap_or_default())
-    });
+    let (figure, planning) = match use_planned((*choices).clone(), draw, cx.on(close_overlay)) {
+        Ok(figure) => (figure, None),
+        Err(progress) => (Rc::new(Ok(Pictures::default())), Some(progress)),
+    };
+    // The menu of episodes (sections of the run) stays while there is no figure, because it may have the focus.
+    let episodes = use_mut_ref(Vec::new);
+    if let (Ok(pictures), None) = (&*figure, &planning) {
+        episodes.replace(pictures.episodes.clone());
+    }
+    let episodes = words::episodes(&episodes.borrow());
 
     // A click on a button also finishes the field that it leaves, so saving waits until that value has been rendered.
     use_effect_with((*saving, planning.is_none()), {
@@ -127,7 +140,7 @@ pub(crate) fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) ->
     let slider = slide_slider(&page, page_index, svgs.len());
     let episode_names = Vec::from_iter(episodes.iter().map(String::as_str));
     html! {
-        <Dialog title={words::TITLE}>
+        <>
             { form(&choices, &save_error, &is_typing, range_error, kinds, &episode_names, slider) }
             { planning.clone() }
             <div class={classes!("figure-preview", (figure_type.has_width() && !choices.as_slide).then_some("long"))}
@@ -144,7 +157,7 @@ pub(crate) fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) ->
                 { for figure_type.formats().iter().map(save_button) }
                 <small class="soft">{ words::PDF_NOTE }<code>{ words::PDF_COMMAND }</code></small>
             </div>
-        </Dialog>
+        </>
     }
 }
 

@@ -1,15 +1,16 @@
-//! Computes the FLP scheduler's plans between frames, and shows the progress with a button that cancels the work.
+//! Does a long simulation between frames, and shows the progress with a button that cancels the work.
 
 use crate::browser::platform::dom;
 use consensus_presentation::check::words;
 use consensus_presentation::player::Planning;
+use consensus_simulation::english::thousands;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
 const SLICE_MS: f64 = 30.0;
-const LABEL: &str = "The adversary plans its moves";
+const LABEL: &str = "Simulating the run";
 
 /// A [`Planning`] that is under way. Clones refer to the same work.
 #[derive(Clone)]
@@ -55,6 +56,29 @@ where
     Some(progress(&job.clone(), Callback::from(move |()| finished.set(Some(job.clone()))), on_cancel))
 }
 
+/// Calls `operation` whenever `dependencies` change, and again after each part of its planning. Returns its result, or
+/// the progress to show until then.
+#[hook]
+pub fn use_planned<D, T>(
+    dependencies: D,
+    operation: impl Fn() -> T + 'static,
+    on_cancel: Callback<MouseEvent>,
+) -> Result<Rc<T>, Html>
+where
+    D: PartialEq + 'static,
+    T: 'static,
+{
+    let last_result = use_mut_ref(|| None);
+    let dry_run = {
+        let last_result = last_result.clone();
+        move || drop(last_result.replace(Some(Rc::new(operation()))))
+    };
+    match use_planning(dependencies, |_| Planning::start(dom::now, dry_run), on_cancel) {
+        Some(progress) => Err(progress),
+        None => Ok(last_result.borrow().clone().expect("planning ends with a complete dry run")),
+    }
+}
+
 #[derive(PartialEq, Properties)]
 struct ProgressProps {
     job: PlanningJob,
@@ -79,10 +103,13 @@ fn Progress(ProgressProps { job, on_done, on_cancel }: &ProgressProps) -> Html {
         }
     };
     dom::use_slices(SLICE_MS, advance, || {});
+    let events = job.0.borrow().events();
+    let total = job.0.borrow().total_events();
     html! {
         <p class="planning">
-            <progress aria-label={LABEL} />
-            <span><span role="status">{ LABEL }</span>{ format!(": event {}", job.0.borrow().events()) }</span>
+            <progress aria-label={LABEL} max={total.map(|total| total.to_string())}
+                value={total.map(|_| events.to_string())} />
+            <span><span role="status">{ LABEL }</span>{ format!(": event {}", thousands(events as usize)) }</span>
             <button type="button" class="link" onclick={on_cancel}>{ words::CANCEL }</button>
         </p>
     }

@@ -3,8 +3,9 @@
 use super::planning::PlanningJob;
 use super::playback::Playback;
 use crate::browser::platform::context::{AppContext, store};
+use consensus_presentation::player::Player;
 use consensus_presentation::view::{LaneView, View};
-use consensus_simulation::scenario::{Recording, Scenario};
+use consensus_simulation::scenario::Scenario;
 use std::rc::Rc;
 
 #[derive(Clone)]
@@ -46,7 +47,7 @@ impl PlayState {
 #[derive(Clone, Default)]
 pub(crate) struct SuspendedRun {
     /// `None` until the visitor has seen the playground.
-    pub recording: Option<Rc<Recording>>,
+    pub player: Option<Rc<Player>>,
     /// The link that identifies the run in the browser's history.
     pub link: Option<String>,
     pub playing: bool,
@@ -54,7 +55,7 @@ pub(crate) struct SuspendedRun {
     pub replaced: bool,
 }
 
-/// An action that waits until the FLP scheduler has planned its events.
+/// An action that waits until its events have been simulated.
 #[derive(Clone)]
 pub(crate) struct DeferredAction {
     pub job: PlanningJob,

@@ -8,7 +8,7 @@ fn open_log(messages: &[(&str, u8, u8, &str)]) -> Opened {
     let line = |(kind, from, to, name): &(&str, u8, u8, &str)| {
         format!(r#"{{"kind":"{kind}","from":{from},"to":{to},"type":"{name}","fields":{{}}}}"#) + "\n"
     };
-    Opened::read(vec![("a.log".to_owned(), messages.iter().map(line).collect::<String>().into())]).unwrap()
+    Opening::new(vec![("a.log".to_owned(), messages.iter().map(line).collect::<String>().into())]).finish().unwrap()
 }
 
 fn descriptions(opened: &Opened, selection: &Selection) -> Vec<String> {
@@ -94,7 +94,7 @@ fn a_suspected_violation_shows_its_causes_and_is_worded_as_uncertain() {
     // logged that vote and been killed before sending it, so the violation is only suspected.
     let text = String::from_iter(EXAMPLE.1.split_inclusive('\n').take(27));
     let text = text.replace("start\"", "other\"").replace("crash", "other");
-    let opened = Opened::read(vec![("a.log".to_owned(), text.into())]).unwrap();
+    let opened = Opening::new(vec![("a.log".to_owned(), text.into())]).finish().unwrap();
     let (title, lead) = words::verdict(&opened.report);
     assert!(title == "Suspicion: One vote per term" && lead.contains("To settle it"), "{title}: {lead}");
     assert_eq!((Selection::of(&opened).scope, words::mark(&opened.report)), (Scope::Causes, "may break the rule"));
@@ -102,13 +102,32 @@ fn a_suspected_violation_shows_its_causes_and_is_worded_as_uncertain() {
 
 #[test]
 fn an_unrecognised_name_stays_listed_after_it_is_mapped() {
-    let opened = Opened::read(vec![("a.log".to_owned(), EXAMPLE.1.replace("VoteGranted", "Ballot").into())]).unwrap();
+    let opened =
+        Opening::new(vec![("a.log".to_owned(), EXAMPLE.1.replace("VoteGranted", "Ballot").into())]).finish().unwrap();
     let [(voted, None)] = &opened.names[..] else { panic!("{:?}", opened.names) };
     assert_eq!((opened.focus().unwrap().rule, &*voted.name), ("One leader per term", "Ballot"));
-    let renamed = opened.renamed(vec![(voted.clone(), Some("voteGranted"))]).unwrap();
+    let renamed = Opening::renamed(&opened, vec![(voted.clone(), Some("voteGranted"))]).unwrap().finish().unwrap();
     assert_eq!(
         (words::verdict(&renamed.report).0.as_str(), renamed.names.len()),
         ("Broken rule: One vote per term", 1)
     );
-    assert_eq!(renamed.renamed(vec![(voted.clone(), None)]).unwrap().focus(), opened.focus());
+    assert_eq!(
+        Opening::renamed(&renamed, vec![(voted.clone(), None)]).unwrap().finish().unwrap().focus(),
+        opened.focus()
+    );
+}
+
+#[test]
+fn a_long_log_is_read_in_steps_with_the_result_of_reading_it_at_once() {
+    let text = EXAMPLE.1.replace('\n', &format!("\n{}\n", "other output ".repeat(2000)));
+    let mut opening = Opening::new(vec![("a.log".to_owned(), text.clone().into())]);
+    assert!(opening.advance().unwrap().is_none());
+    let first_events = opening.events();
+    let opened = opening.finish().unwrap();
+    assert!((1..opened.log.len()).contains(&first_events), "{first_events}");
+
+    let mut reader = consensus_audit::Reader::default();
+    reader.read("a.log", text.as_bytes()).unwrap();
+    let whole = reader.finish().unwrap();
+    assert_eq!((opened.log.notices(), opened.report.audit), (whole.notices(), whole.audit()));
 }

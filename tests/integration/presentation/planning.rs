@@ -1,10 +1,14 @@
-//! Tests that the FLP scheduler plans each event once, and that planning in steps gives the same run.
+//! Tests that an operation which is planned in steps has the same result, and then needs no long simulation.
 
-use consensus_checker::checker::adversary::plans;
 use consensus_engine::session::Session;
+use consensus_figures::figure::{Figure, Options, Request};
 use consensus_presentation::player::Planning;
-use consensus_simulation::scenario::Scenario;
+use consensus_simulation::diagnosis::stall::Stall;
+use consensus_simulation::replay::{FaultReplay, FaultSchedule};
+use consensus_simulation::scenario::{Recording, Scenario};
+use consensus_simulation::simulation::budget;
 use std::cell::Cell;
+use std::fmt::Debug;
 
 const EVENTS: u32 = 300;
 
@@ -36,5 +40,52 @@ fn a_run_that_is_planned_in_steps_is_unchanged_and_needs_no_more_plans() {
         session.back();
         assert_eq!(session.world().events(), EVENTS - 1);
     };
-    assert!(plans::with_budget(|| false, replay).is_none());
+    assert!(budget::with_budget(|| false, replay).is_none());
+}
+
+/// Checks that `operation` is interrupted, and that after its planning it needs no time and has its usual result.
+fn assert_plannable<T: PartialEq + Debug>(operation: impl Fn() -> T + Clone + 'static) {
+    let expected = operation();
+    let dry_run = operation.clone();
+    // Each reading of this clock uses up the time of a dry run.
+    let mut planning = Planning::start(|| 100.0 * clock(), move || drop(dry_run())).expect("an interruption");
+    while planning.advance() {}
+    assert!(budget::with_budget(|| false, || assert_eq!(operation(), expected)).is_none());
+    drop(planning);
+    assert!(budget::with_budget(|| false, || drop(operation())).is_some(), "the results outlive their planning");
+}
+
+/// Returns a run of Raft whose leader crashes after 20 s, and whose messages are late from 30 s on.
+fn long_run() -> Scenario {
+    let json = r#"{"version": 1, "protocol": "raft", "nodes": 5, "network": {"model": "partially-synchronous"},
+        "clients": {"count": 3, "operations": 100000, "think_ms": 200}, "stop": {"at_ms": 40000},
+        "script": [{"at_ms": 20000, "do": "crash", "node": "leader"},
+                   {"at_ms": 30000, "do": "destabilize", "min_ms": 1000, "max_ms": 1600}]}"#;
+    Scenario::try_from_json(json).unwrap()
+}
+
+#[test]
+fn seeks_to_an_event_and_to_a_time_are_planned() {
+    assert_plannable(|| {
+        let mut session = Session::open(Recording { cursor: Some(5000), ..Recording::new(long_run()) }).unwrap();
+        let first_hash = session.world().trace().hash();
+        session.advance(35_000_000);
+        session.back();
+        (first_hash, session.world().trace().hash(), session.head().events())
+    });
+}
+
+#[test]
+fn experiments_storyboards_and_replayed_faults_are_planned() {
+    let session = Session::open(Recording::new(long_run())).unwrap();
+    let world = session.world().clone();
+    let replay = FaultReplay::until(&FaultSchedule::of(&world), world.now(), 0);
+
+    assert_plannable(move || Stall::of(&world).map(|stall| stall.diagnosis.why(&world)));
+    assert_plannable(move || replay.bound().map(|binding| binding.scenario().clone()));
+    assert_plannable(move || {
+        let mut options = Options::default();
+        options.storyboard = true;
+        Figure::with(&session.clone(), 0, &Request::default(), &options).ok().map(|figure| figure.svg())
+    });
 }

@@ -336,6 +336,7 @@ fn the_cloudflare_outage_offers_a_replay_in_which_pre_vote_keeps_the_leader() {
     let Try::RestartWith(setting) = offer.what else { panic!("{offer:?}") };
     assert_eq!(offer.label, "Replay with pre-vote");
     changes::restart_with(&mut player, setting).unwrap();
+    while changes::continue_replay(&mut player) {}
     assert!(play(&mut player, 3) > 0);
     assert_eq!(player.session().world().leaderships().len(), 1);
 }

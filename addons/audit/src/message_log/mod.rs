@@ -5,13 +5,15 @@
 //! the log itself.
 
 mod diagram;
+mod opening;
 mod selection;
 pub mod words;
 
 pub use diagram::{Arrow, Diagram, HEAD, short_names};
+pub use opening::Opening;
 pub use selection::{PAGE, Scope, Selection};
 
-use crate::{Finding, Log, Names, NoMessagesError, ReadError, Reader, Report, UnknownMeaningError, UnknownName};
+use crate::{Finding, Log, NoMessagesError, ReadError, Report, UnknownMeaningError, UnknownName};
 use std::rc::Rc;
 
 /// The file name and contents of an example log, in which a node votes twice in one term.
@@ -56,48 +58,9 @@ pub struct Opened {
 }
 
 impl Opened {
-    /// Parses and audits the files.
-    pub fn read(files: Files) -> Result<Opened, OpenError> {
-        Opened::read_with(Rc::new(files), Vec::new())
-    }
-
-    /// Parses and audits the files again, with new mappings for the unrecognised names.
-    pub fn renamed(&self, names: Vec<Naming>) -> Result<Opened, OpenError> {
-        Opened::read_with(self.sources.clone(), names)
-    }
-
-    fn read_with(sources: Rc<Files>, mut names: Vec<Naming>) -> Result<Opened, OpenError> {
-        let mut known = Names::default();
-        for (unknown, meaning) in &names {
-            if let Some(meaning) = *meaning {
-                known.add(&unknown.name, meaning)?;
-            }
-        }
-        let mut reader = Reader::with_names(known);
-        for (name, bytes) in sources.iter() {
-            reader.read(name, bytes)?;
-        }
-        let log = reader.finish()?;
-        let mut types: Vec<String> = Vec::new();
-        for name in (0..log.len()).map(|event| log.message_type(event)) {
-            if !name.is_empty() && types.len() < MAX_MESSAGE_TYPES && !types.iter().any(|listed| listed == name) {
-                types.push(name.to_owned());
-            }
-        }
-        let report = log.report();
-        for unknown in &report.unknown_names {
-            if !names.iter().any(|(listed, _)| listed.name == unknown.name && listed.meanings() == unknown.meanings()) {
-                names.push((unknown.clone(), None));
-            }
-        }
-        let files = sources.iter().map(|(name, _)| name.clone()).collect();
-        let sources = if names.is_empty() { Rc::default() } else { sources };
-        Ok(Opened { log, report, types, files, names, sources })
-    }
-
     /// Reads the example.
     pub fn example() -> Result<Opened, OpenError> {
-        Opened::read(vec![(EXAMPLE.0.to_owned(), EXAMPLE.1.into())])
+        Opening::new(vec![(EXAMPLE.0.to_owned(), EXAMPLE.1.into())]).finish()
     }
 
     /// Returns the finding to show first: the proven rule violation, or else the first suspected one.

@@ -15,7 +15,7 @@
 mod configuration;
 mod majorities;
 mod planner;
-pub mod plans;
+mod plans;
 mod reach;
 mod simulator;
 

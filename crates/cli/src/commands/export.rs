@@ -20,7 +20,7 @@ pub(crate) struct Arguments {
     #[command(flatten)]
     source: Source,
     /// The kind of figure. "rows" shows each node's state at one moment, "spacetime" shows the messages between nodes
-    /// over time, and "storyboard" shows the key moments as panels. "best" picks storyboard if the run has faults, and
+    /// over time, and "storyboard" shows the key moments as panels. "best" picks storyboard if the run has faults or stalls, and
     /// spacetime otherwise [default: rows, or spacetime if you pass a space–time option such as --axis]
     #[arg(long, value_enum)]
     figure: Option<FigureName>,

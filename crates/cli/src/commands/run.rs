@@ -78,13 +78,11 @@ pub(super) fn run(arguments: Arguments) -> Result<Exit> {
     if report.inconclusive() {
         notice("a property is inconclusive: its search has reached a bound");
     }
-    if world.is_cut_short() {
-        notice(format_args!(
-            "the run is inconclusive: it reached the limit of {} events before its end",
-            world.events()
-        ));
+    let limit = world.cut_short_by();
+    if let Some(limit) = limit {
+        notice(format_args!("the run is inconclusive: it reached the limit of {limit} before its end"));
     }
-    Ok(Exit::of_check(report.violated(), report.inconclusive() || world.is_cut_short()))
+    Ok(Exit::of_check(report.violated(), report.inconclusive() || limit.is_some()))
 }
 
 /// Prints the settings dialog's notices about loss and duplication that cannot take effect.

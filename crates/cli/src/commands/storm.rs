@@ -55,7 +55,8 @@ pub(super) fn run(arguments: Arguments) -> Result<Exit> {
         is_violated |= row.violated.is_some();
         // If a property check was inconclusive, the table must not report that nothing was violated.
         let world = session.world();
-        let inconclusive = (world.monitor().is_inconclusive() || world.is_cut_short()).then_some(INCONCLUSIVE);
+        let inconclusive =
+            (world.monitor().is_inconclusive() || world.cut_short_by().is_some()).then_some(INCONCLUSIVE);
         is_inconclusive |= inconclusive.is_some();
         rows.push(ProtocolResult { violated: row.violated.or(inconclusive), ..row });
     }

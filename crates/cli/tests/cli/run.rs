@@ -208,5 +208,5 @@ fn a_run_that_the_limit_on_events_cuts_short_is_inconclusive() {
     let overrides = json!({ "nodes": 25, "stop": { "at_ms": 86_400_000 } });
     let path = file("long.json", scenario("raft", partially_synchronous(), json!([]), overrides).to_json());
     let (code, _, errors) = outcome(&["run", &path, "--brief"]);
-    assert!(code == 5 && errors.contains("the limit of 2000000 events"), "{code} {errors}");
+    assert!(code == 5 && errors.contains("the limit of 2,000,000 events"), "{code} {errors}");
 }

@@ -74,6 +74,9 @@ pub enum FigureError {
     /// A log is too long for a storyboard.
     #[error("a storyboard shows up to {} entries; choose an earlier end", thousands(*.max_entries as usize))]
     LogTooLong { max_entries: u64 },
+    /// A [budget](consensus_simulation::simulation::budget) has interrupted the drawing.
+    #[error("the figure needs more time")]
+    Interrupted,
     /// The run or its alternative ending cannot be replayed, because its settings are invalid.
     #[error(transparent)]
     Settings(#[from] SettingsError),

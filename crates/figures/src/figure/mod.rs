@@ -80,7 +80,6 @@ use consensus_engine::session::Session;
 use consensus_narration::beats;
 use consensus_protocols::protocol::{NodeId, SettingsError};
 use consensus_simulation::diagnosis::stall::{Stall, StallWatch};
-use consensus_simulation::scenario::Recording;
 use consensus_simulation::simulation::World;
 use episode::Episodes;
 use excerpt::{Excerpt, Filter};
@@ -531,22 +530,20 @@ fn end_of_script(world: &World, request: &Request) -> Option<Moment> {
     begins_earlier.then_some(Moment::Event(end))
 }
 
-/// Plays the run of `session` again up to `to`, or to its end if that is earlier. Returns it with its time, µs.
+/// Returns the run of `session` at `to`, or at its end if that is earlier, with its time, µs.
 fn replay(session: &Session, to: Moment) -> Result<(Session, u64), SettingsError> {
-    let mut replayed = Session::open(Recording { cursor: Some(0), ..session.recording() })?;
-    let mut now_us = 0;
     match to {
-        Moment::Event(event) => replayed.seek(event),
+        Moment::Event(event) => Ok((session.reopened_at(event)?, 0)),
         Moment::Time(at) => {
+            let earlier_events = session.head().trace().events.partition_point(|event| event.at < at);
+            let mut replayed = session.reopened_at(earlier_events as u32)?;
             replayed.advance(at);
             // Under a manual scheduler, the last event can be later than announced.
             replayed.seek_time(at);
-            if replayed.next_at().is_some() {
-                now_us = at;
-            }
+            let now_us = if replayed.next_at().is_some() { at } else { 0 };
+            Ok((replayed, now_us))
         }
     }
-    Ok((replayed, now_us))
 }
 
 /// Returns the stall that a report has, unless the run only waits for the next step of a script or a user.

@@ -24,7 +24,7 @@ fn play_to_end(session: &Session) -> Option<Session> {
     if !session.interventions().is_empty() || session.world().now() > session.scenario().opens_at_us? {
         return None;
     }
-    let mut finished = Session::open(Recording { cursor: Some(0), ..session.recording() }).ok()?;
+    let mut finished = session.reopened_at(0).ok()?;
     finished.step_until(MAX_EVENTS, |world| !world.scripted());
     if finished.world().network().manual() {
         finished.run_pending_events();

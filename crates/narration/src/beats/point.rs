@@ -6,7 +6,6 @@ use super::story::Story;
 use crate::moment;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::Problem;
-use consensus_simulation::scenario::Recording;
 use std::ops::Range;
 
 /// The number of beats that are searched for a result, such as a commit.
@@ -21,7 +20,7 @@ const VIOLATION_SEARCH_BEATS: usize = 45;
 /// The main point is the first of these that exists: a violation, the election that replaces a Byzantine node, or the
 /// last result before the run starts to repeat itself.
 pub fn point(session: &Session) -> Range<u32> {
-    let Ok(mut opened) = Session::open(Recording { cursor: Some(0), ..session.recording() }) else { return 0..0 };
+    let Ok(mut opened) = session.reopened_at(0) else { return 0..0 };
     moment::open(&mut opened);
     let start = opened.world().events();
     let mut story = Story::new(&opened, start..u32::MAX);

@@ -31,7 +31,7 @@ pub(super) fn of(
         (None, Problem::Consensus) => decision(world, picture),
         (None, Problem::Broadcast) => orders(world),
     };
-    let limit = world.at_event_limit().then(|| Observation::EventLimit(world.events()));
+    let limit = world.reached_limit().map(Observation::LimitReached);
     let observations = observations.into_iter().map(Sentence::from).collect();
 
     let mut evidence = stall.map_or_else(Vec::new, |stall| stall.diagnosis.evidence.clone());

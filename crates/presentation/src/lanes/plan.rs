@@ -40,7 +40,9 @@ pub(crate) struct LanePlan {
 
 impl Source {
     pub(crate) fn new(recording: &Recording) -> Result<Source, SettingsError> {
-        let mut world = Session::initial_world(recording.clone())?;
+        let last_intervention = recording.interventions.last().map_or(0, |last| last.event);
+        let mut world =
+            Session::open(Recording { cursor: Some(last_intervention), ..recording.clone() })?.world().clone();
         while world.interventions().len() < recording.interventions.len() && world.step() {}
         let faults = FaultSchedule::with_future_roles(&world);
         let scenario = recording.scenario.clone();

@@ -178,8 +178,11 @@ impl Player {
         if self.lanes.is_some() {
             return self.undo_in_lanes();
         }
-        self.finish_replay();
         self.changes.dragged = None;
+        // An unfinished replay has changed nothing yet, unless it continues a drag.
+        if self.changes.pending.take().is_some_and(|pending| !pending.is_same_drag) {
+            return self.pause();
+        }
         match self.last_change() {
             Some(LastChange::Revision(revision)) => {
                 let replaced = revision.replaced.clone();

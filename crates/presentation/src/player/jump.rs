@@ -9,9 +9,12 @@ use std::mem::take;
 impl Player {
     /// Returns whether `recording` has the current scenario and interventions, regardless of its playback position.
     pub fn has_run_of(&self, recording: &Recording) -> bool {
-        let has_source =
-            *self.session.scenario() == recording.scenario && self.session.interventions() == recording.interventions;
-        has_source && self.side_by_side() == recording.side_by_side.as_ref()
+        self.has_events_of(recording) && self.side_by_side() == recording.side_by_side.as_ref()
+    }
+
+    /// Works like [`Player::has_run_of`], but ignores lanes.
+    pub(super) fn has_events_of(&self, recording: &Recording) -> bool {
+        *self.session.scenario() == recording.scenario && self.session.interventions() == recording.interventions
     }
 
     /// Restores a saved state of the current run, including the visitor's interventions. The current lesson or

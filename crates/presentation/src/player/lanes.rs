@@ -191,6 +191,7 @@ impl Player {
         let Some(lane) = self.lanes.as_ref().and_then(|lanes| lanes.lanes.get(index)) else { return Ok(()) };
         let unrepeated = omissions::describe(&lane.plan.scenario, lane.plan.omissions.clone());
         let recording = Recording { left_at_us: Some(self.shown()), unrepeated, ..lane.player.session.recording() };
-        self.open(recording)
+        let session = lane.player.session.reopened_at(super::cursor_of(&recording))?;
+        self.open_with(recording, session)
     }
 }

@@ -302,11 +302,27 @@ impl Player {
 
     /// Opens the run of a recording at its cursor, and pauses. On an error, the current run is kept.
     pub fn open(&mut self, recording: Recording) -> Result<(), SettingsError> {
+        let session = if self.has_events_of(&recording) {
+            self.session.reopened_at(cursor_of(&recording))
+        } else {
+            Session::open(recording.clone())
+        };
+        self.open_with(recording, session?)
+    }
+
+    /// Does the same as opening the recording of `other`, but reuses the events that it has computed.
+    pub fn reopen(&mut self, other: &Player) -> Result<(), SettingsError> {
+        let recording = other.recording();
+        let session = other.session.reopened_at(cursor_of(&recording))?;
+        self.open_with(recording, session)
+    }
+
+    /// Opens `recording`, whose run is `session`.
+    fn open_with(&mut self, recording: Recording, session: Session) -> Result<(), SettingsError> {
         let left_at = recording.left_at_us;
         let lanes = Lanes::of(&recording, self)?;
-        let unrepeated = recording.unrepeated.clone();
-        let story = recording.story.clone();
-        self.replace(Session::open(recording)?);
+        let Recording { unrepeated, story, .. } = recording;
+        self.replace(session);
         self.changes.linked_omissions = unrepeated;
         if let Some(left_at) = left_at {
             self.shown = left_at.max(self.session.world().now()) as f64;
@@ -533,4 +549,9 @@ impl Player {
         let cursor = Some(self.session.world().events().into());
         link::encode_long(&Recording { cursor, ..self.session.recording() }).unwrap_or_default()
     }
+}
+
+/// Returns the number of events after which `recording` opens, which is beyond the end if it has no cursor.
+fn cursor_of(recording: &Recording) -> u32 {
+    recording.cursor.and_then(|cursor| cursor.try_into().ok()).unwrap_or(u32::MAX)
 }

@@ -119,11 +119,9 @@ pub fn begin_stall_replay(player: &mut Player, replay: &Scenario) -> Result<(), 
     })
 }
 
-/// Follows [`Try::RestartWith`](consensus_narration::headline::Try::RestartWith).
+/// Begins to follow [`Try::RestartWith`](consensus_narration::headline::Try::RestartWith).
 pub fn restart_with(player: &mut Player, setting: (&'static str, SettingValue)) -> Result<(), StartError> {
     player.begin_replay(words::REPLAYED_FAULTS, |scenario, _| {
         *scenario = restart::with_longer_timeouts(scenario, setting)
-    })?;
-    player.finish_replay();
-    Ok(())
+    })
 }

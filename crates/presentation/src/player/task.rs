@@ -5,7 +5,6 @@ use super::watch::Watch;
 use super::{DEFAULT_SPEED_INDEX, Player, SPEEDS};
 use consensus_engine::evaluation::Intervals;
 use consensus_engine::learning::Challenge;
-use consensus_engine::session::Session;
 use consensus_simulation::scenario::{Action, Condition};
 use consensus_views::setup::by_hand::is_played_by_hand;
 use std::rc::Rc;
@@ -95,7 +94,7 @@ impl Player {
     /// Selects the lowest speed at which `condition` holds within a few seconds, for the current run only.
     pub fn set_pace(&mut self, condition: &Condition) {
         let now = self.session.world().now();
-        let Ok(mut ahead) = Session::open(self.session.recording()) else { return };
+        let Ok(mut ahead) = self.session.reopened_at(self.session.world().events()) else { return };
         ahead.run_until(condition.clone());
         let seconds = (ahead.world().now() - now) as f64 / 1e6;
         let index = SPEEDS

@@ -185,12 +185,14 @@ impl<'a, P: Protocol> Context<'a, P> {
     }
 
     /// Writes to the disk of the node. All effects after it wait until the write is durable.
+    #[inline]
     pub fn persist(&mut self, write: <P::Stable as Stable>::Write) {
         self.writes.push_back(write);
         self.effects.push(Effect::Persist);
     }
 
     /// Sends `message` to `to`. A message that a node sends to itself arrives at once and is never lost.
+    #[inline]
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         let kind = message.kind();
         let slot = self.messages.insert(message) as u32;

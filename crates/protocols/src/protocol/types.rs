@@ -152,14 +152,23 @@ pub fn majority(n: usize) -> usize {
 
 /// Returns the highest number that a majority of `numbers` reaches. There is one number for each node.
 pub fn reached_by_majority<T: Copy + Default + Ord>(numbers: impl Iterator<Item = T>) -> T {
+    reached_by(numbers, majority)
+}
+
+/// Returns the highest number that `quorum(n)` of the `n` numbers reach, or the default if there are too few.
+#[inline]
+pub fn reached_by<T: Copy + Default + Ord>(numbers: impl Iterator<Item = T>, quorum: impl Fn(usize) -> usize) -> T {
+    // An insertion sort in descending order, without unpredictable branches.
     let mut sorted = [T::default(); MAX_NODES];
     let mut count = 0;
-    for number in numbers {
+    for mut number in numbers {
+        for other in &mut sorted[..count] {
+            (*other, number) = (number.max(*other), number.min(*other));
+        }
         sorted[count] = number;
         count += 1;
     }
-    sorted[..count].sort_unstable();
-    sorted[count - majority(count)]
+    sorted.get(quorum(count).wrapping_sub(1)).copied().unwrap_or_default()
 }
 
 /// A value that clients propose, interned as a number; the simulator stores its text. Values are numbered in the order

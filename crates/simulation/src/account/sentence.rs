@@ -6,6 +6,7 @@
 use super::Fault;
 use crate::properties::{Assumption, Name};
 use crate::scenario::Pattern;
+use crate::simulation::Limit;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 
@@ -76,8 +77,8 @@ pub enum Observation {
     Retries(u32),
     /// The adversary has let a message arrive at this time, although the model allowed it to wait longer.
     AdversaryGaveUp(u64),
-    /// The run has ended after this many events, which is its limit.
-    EventLimit(u32),
+    /// The run has ended at this limit.
+    LimitReached(Limit),
     /// This promised property is violated.
     Violated(&'static str),
     /// Two nodes have applied these different commands at one index.

@@ -4,7 +4,7 @@
 //! out to be false, weaken or delete it, and add no condition.
 
 use super::{Change, Experiment, Fault, Link, Observation, Outcome, Rule, Sentence};
-use crate::english::{self, and, are, capitalized, count, duration, form, have, nodes, number, percent, thousands};
+use crate::english::{self, and, are, capitalized, count, duration, form, have, nodes, number, percent};
 use crate::scenario::Pattern;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::{NodeSet, Problem};
@@ -60,7 +60,7 @@ fn observe(observation: &Observation, protocol: &AnyProtocol) -> String {
         Retries(retries) =>
             format!("The script has ended, and clients have retried {retries} times since. A propose step with \"retry\": false is sent once."),
         AdversaryGaveUp(at) => format!("The adversary gave up at {}, although the model lets it wait longer.", duration(*at)),
-        EventLimit(events) => format!("The run stops here, at its limit of {} events.", thousands(*events as usize)),
+        LimitReached(limit) => format!("The run stops here, at its limit of {limit}."),
         Violated(property) => format!("A guarantee is broken: {property}."),
         Disagreement { index, sides: [(one, first), (other, second)] } => {
             let at = if protocol.problem == Problem::Consensus { String::new() } else { format!("At {index_word} {index}, ") };

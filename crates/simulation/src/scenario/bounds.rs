@@ -12,6 +12,10 @@ pub const RECORDING_BYTES: usize = 8 * FILE_BYTES;
 pub const STEPS: usize = 100_000;
 /// The maximum number of events in a run.
 pub const EVENTS: u64 = 2_000_000;
+/// The maximum number of messages that are in flight at once.
+pub const MESSAGES_IN_FLIGHT: usize = 100_000;
+/// The maximum memory of the WebAssembly program for which a run is continued, in MB.
+pub const MEMORY_MB: usize = 500;
 /// The latest time in a scenario: one day.
 pub const AT_MS: u64 = 86_400_000;
 /// The maximum size of a proposed value.

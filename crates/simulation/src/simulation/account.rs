@@ -48,6 +48,7 @@ pub struct FailedElection {
 #[derive(Clone, Debug, Default)]
 pub struct Account {
     faults: PersistentVec<(u32, Event)>,
+    message_faults: PersistentVec<(u32, Event)>,
     campaigns: PersistentVec<EpochEvent>,
     victories: PersistentVec<EpochEvent>,
     commits: PersistentVec<Commit>,
@@ -60,6 +61,11 @@ impl Account {
     /// Returns the faults and repairs with the numbers of their events. Faults of single messages are not among them.
     pub fn faults(&self) -> impl DoubleEndedIterator<Item = (u32, Event)> {
         self.faults.iter().copied()
+    }
+
+    /// Returns the events in which a single message was dropped, duplicated, delayed or released, with their numbers.
+    pub fn message_faults(&self) -> impl Iterator<Item = (u32, Event)> {
+        self.message_faults.iter().copied()
     }
 
     /// Returns each event in which a node has entered a higher epoch than any node before.
@@ -134,6 +140,11 @@ impl Account {
 
     pub(crate) fn record_fault(&mut self, number: u32, event: Event) {
         self.faults.push((number, event));
+    }
+
+    #[cold]
+    pub(crate) fn record_message_fault(&mut self, number: u32, event: Event) {
+        self.message_faults.push((number, event));
     }
 
     /// Records that a node has entered an epoch.

@@ -6,13 +6,13 @@
 //! happen.
 
 use consensus_protocols::erased::cluster::Cluster;
+use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::acceptance::{AcceptanceScope, Acceptances};
-use consensus_protocols::protocol::{Command, LogEntry, NodeId, NodeSet};
-use std::collections::BTreeMap;
+use consensus_protocols::protocol::{Command, LogEntry, MAX_NODES, NodeId, NodeSet, reached_by};
 
 /// A command that was proposed for one log index in one epoch. Proposals sort by index first.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Proposal {
     index: u64,
     epoch: u64,
@@ -26,9 +26,12 @@ pub(super) struct ChosenEntries {
     /// gaps.
     entries: PersistentVec<Option<LogEntry>>,
     /// By epoch and node: the longest prefix that the node has accepted in that epoch.
-    prefixes: BTreeMap<(u64, NodeId), u64>,
+    prefixes: PersistentMap<u64, [u32; MAX_NODES]>,
     /// The nodes that have accepted each proposal. Delivered indexes are removed.
-    acceptors: BTreeMap<Proposal, NodeSet>,
+    acceptors: PersistentMap<Proposal, NodeSet>,
+    /// By node: the proposal that was last counted at each undelivered index, in order. It spares most lookups in
+    /// `acceptors`.
+    counted: [Vec<Option<Proposal>>; MAX_NODES],
 }
 
 impl ChosenEntries {
@@ -58,11 +61,15 @@ impl ChosenEntries {
                 }
             }
             AcceptanceScope::Slot => {
-                for index in delivered + 1..=acceptances.last {
+                self.counted[node.index()].resize(acceptances.last.saturating_sub(delivered) as usize, None);
+                for (offset, index) in (delivered + 1..=acceptances.last).enumerate() {
                     if self.get(index).is_none()
-                        && let Some(entry) = entry_at(index)
+                        && let Some(entry @ LogEntry { epoch, command }) = entry_at(index)
                     {
-                        self.count_slot(node, index, entry, acceptances);
+                        let proposal = Proposal { index, epoch, command };
+                        if self.counted[node.index()][offset].replace(proposal) != Some(proposal) {
+                            self.count_slot(node, proposal, entry, acceptances);
+                        }
                     }
                 }
             }
@@ -76,26 +83,20 @@ impl ChosenEntries {
         if last <= self.last() {
             return 0;
         }
-        let longest = self.prefixes.entry((epoch, node)).or_default();
-        if last <= *longest {
+        let (lengths, _) = self.prefixes.entry(epoch, [0; MAX_NODES]);
+        if last <= lengths[node.index()].into() {
             return 0;
         }
-        *longest = last;
-        let epoch_prefixes = self.prefixes.range((epoch, NodeId(0))..(epoch + 1, NodeId(0)));
-        let lengths = epoch_prefixes.filter(|((_, voter), _)| voters.contains(*voter)).map(|(_, length)| *length);
-        let mut lengths = Vec::from_iter(lengths);
-        let Some(quorum_index) = lengths.len().checked_sub(quorum_size) else { return 0 };
-        lengths.sort_unstable();
-        // `quorum_size` voters have a prefix at least as long as the one at `quorum_index`.
-        lengths.get(quorum_index).map_or(0, |length| last.min(*length))
+        // A run has too few events for a longer log.
+        lengths[node.index()] = last as u32;
+        last.min(reached_by(voters.iter().map(|voter| lengths[voter.index()]), |_| quorum_size).into())
     }
 
-    fn count_slot(&mut self, node: NodeId, index: u64, entry: LogEntry, acceptances: Acceptances) {
-        let acceptors =
-            self.acceptors.entry(Proposal { index, epoch: entry.epoch, command: entry.command }).or_default();
+    fn count_slot(&mut self, node: NodeId, proposal: Proposal, entry: LogEntry, acceptances: Acceptances) {
+        let (acceptors, _) = self.acceptors.entry(proposal, NodeSet::default());
         acceptors.insert(node);
         if acceptors.intersection(acceptances.voters).len() >= acceptances.need {
-            self.set(index, Some(entry));
+            self.set(proposal.index, Some(entry));
         }
     }
 
@@ -111,10 +112,9 @@ impl ChosenEntries {
         }
 
         // Acceptances up to a delivered index are no longer needed.
-        while self.acceptors.first_key_value().is_some_and(|(proposal, _)| proposal.index <= index) {
-            self.acceptors.pop_first();
+        while let Some(proposal) = self.acceptors.first_key().filter(|proposal| proposal.index <= index).copied() {
+            self.acceptors.remove(&proposal);
         }
-        self.prefixes.retain(|_, longest| *longest > index);
     }
 
     fn set(&mut self, index: u64, entry: Option<LogEntry>) {

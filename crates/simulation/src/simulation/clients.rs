@@ -175,6 +175,7 @@ impl Clients {
         }
     }
 
+    #[inline]
     pub(super) fn client_mut(&mut self, id: u32) -> &mut Client {
         match id.checked_sub(FIRST_ONE_SHOT) {
             Some(index) => &mut self.one_shot[index as usize],
@@ -183,7 +184,7 @@ impl Clients {
     }
 
     /// Returns the index of `command` in the history, if its client is waiting for `node` to answer it.
-    #[inline]
+    #[inline(always)]
     pub(super) fn awaits(&self, node: NodeId, command: Command) -> Option<u32> {
         let client = self.client(command.client.0)?;
         client.waiting.filter(|index| client.asked.contains(node) && self.history[*index as usize].command == command)

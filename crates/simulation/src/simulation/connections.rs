@@ -16,7 +16,17 @@ const TIMEOUT_US: u64 = 1_000_000;
 impl Network {
     /// Simulates the transmission and retransmissions of a message sent at `now`. Returns the earliest arrival, or
     /// `None` if every packet is lost.
+    #[inline(always)]
     pub(super) fn draw_tcp_arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
+        if self.lossy(now) {
+            return self.draw_retransmissions(now, from, to);
+        }
+        let drawn = self.draw_arrival(now);
+        Some(self.chosen_arrival(now, from, to).unwrap_or(drawn) + self.slowness(from, to))
+    }
+
+    /// Works like [`Network::draw_tcp_arrival`] at a time when packets can be lost.
+    fn draw_retransmissions(&mut self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
         let mut sent_at = now;
         let mut earliest_arrival = u64::MAX;
         let mut first_success = None;

@@ -22,7 +22,7 @@ pub struct ByzantineRole {
 }
 
 /// The roles at the faults of a run, as far as they are known.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct FaultRoles {
     pub(crate) steps: Vec<StepRole>,
     pub(crate) byzantine: Option<ByzantineRole>,

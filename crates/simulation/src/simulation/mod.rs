@@ -10,6 +10,7 @@
 pub(crate) mod account;
 mod application;
 mod as_verb;
+pub mod budget;
 mod chosen;
 mod clients;
 mod clock;
@@ -41,6 +42,6 @@ pub use step_failure::RoleError;
 pub(crate) use step_notes::SendDetails;
 pub use timeline::{Branch, Timeline};
 pub use trace::{Event, EventKind, MessageRecord, MessageStatus, Milestone, MilestoneKind, Trace};
-pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, MessageCounts, Options, Period};
+pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, Limit, MessageCounts, Options, Period};
 pub use values::{Op, Values, letters};
 pub use world::{Adversary, Judge, NoHonestQuorum, Pick, TimingAssumption, TimingBreach, TooManyByzantine, World};

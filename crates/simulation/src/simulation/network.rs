@@ -71,10 +71,14 @@ pub struct Network {
     partitioned_from: [NodeSet; MAX_NODES],
     /// By sender: the nodes to which its link is cut.
     cut: [NodeSet; MAX_NODES],
+    /// Whether `partitioned_from` or `cut` has any node. It spares most messages those lookups.
+    has_blocked_links: bool,
     /// By node: the additional delay of its messages, in µs.
     slow: [u64; MAX_NODES],
     /// By link: the additional delay of its messages, in µs.
     slow_links: Vec<(NodeId, NodeId, u64)>,
+    /// Whether `slow` or `slow_links` has any delay.
+    pub(super) has_slowdown: bool,
     /// By link, if links are first-in, first-out: the latest arrival so far.
     latest: Option<Vec<u64>>,
     /// By link, if links are first-in, first-out: the id of the newest message that has arrived, plus one.
@@ -111,6 +115,8 @@ impl Network {
             random: Stream::Network.of(seed),
             partitioned_from: Default::default(),
             cut: Default::default(),
+            has_blocked_links: false,
+            has_slowdown: false,
             slow: [0; MAX_NODES],
             slow_links: Vec::new(),
             latest: fifo.then(|| vec![0; MAX_NODES * MAX_NODES]),
@@ -157,9 +163,10 @@ impl Network {
     /// Returns whether messages from `from` to `to` are lost.
     #[inline]
     pub fn blocked(&self, from: NodeId, to: NodeId) -> bool {
-        if from == to {
-            return false;
-        }
+        self.has_blocked_links && from != to && self.is_severed(from, to)
+    }
+
+    fn is_severed(&self, from: NodeId, to: NodeId) -> bool {
         let is_severed = |sender, receiver| self.is_parted(sender, receiver) || self.is_cut(sender, receiver);
         // A TCP-like link also needs the opposite direction, for its acknowledgements.
         is_severed(from, to) || (self.in_order() && is_severed(to, from))
@@ -188,6 +195,7 @@ impl Network {
                 self.partitioned_from[node.index()] = NodeSet::all(node_count).difference(group);
             }
         }
+        self.summarize_faults();
     }
 
     /// Returns when the connection between two nodes breaks if the current cut lasts, in µs.
@@ -200,6 +208,7 @@ impl Network {
     pub(crate) fn heal(&mut self) {
         self.partitioned_from = Default::default();
         self.cut = Default::default();
+        self.summarize_faults();
     }
 
     /// Cuts one direction of a link, or ends the cut.
@@ -209,11 +218,13 @@ impl Network {
         } else {
             self.cut[from.index()].remove(to);
         }
+        self.summarize_faults();
     }
 
     /// Delays all messages from and to `node` by `delay_us` microseconds.
     pub(crate) fn set_slow(&mut self, node: NodeId, delay_us: u64) {
         self.slow[node.index()] = delay_us;
+        self.summarize_faults();
     }
 
     /// Delays all messages from `from` to `to` by `delay_us` microseconds.
@@ -222,6 +233,12 @@ impl Network {
         if delay_us > 0 {
             self.slow_links.push((from, to, delay_us));
         }
+        self.summarize_faults();
+    }
+
+    fn summarize_faults(&mut self) {
+        self.has_blocked_links = self.partitioned_from.iter().chain(&self.cut).any(|set| !set.is_empty());
+        self.has_slowdown = self.slow.iter().any(|delay_us| *delay_us > 0) || !self.slow_links.is_empty();
     }
 
     /// Returns the links that were slowed down: from, to, and the additional delay in microseconds.
@@ -232,6 +249,9 @@ impl Network {
     /// Returns the additional delay of messages from `from` to `to`, in µs.
     #[inline]
     pub fn slowness(&self, from: NodeId, to: NodeId) -> u64 {
+        if !self.has_slowdown {
+            return 0;
+        }
         let link = self.slow_links.iter().find(|&&(sender, receiver, _)| (sender, receiver) == (from, to));
         let link_delay = link.map_or(0, |&(.., delay_us)| delay_us);
         self.slow[from.index()] + self.slow[to.index()] + link_delay
@@ -239,7 +259,7 @@ impl Network {
 
     /// Returns whether there is neither a partition nor a cut.
     pub fn is_fully_connected(&self) -> bool {
-        self.partitioned_from.iter().chain(&self.cut).all(|set| set.is_empty())
+        !self.has_blocked_links
     }
 
     /// Decides whether and when a message sent at `now` arrives.
@@ -254,7 +274,7 @@ impl Network {
     }
 
     /// Works like [`Network::transmit`], but ignores the earlier messages on the link.
-    #[inline]
+    #[inline(always)]
     pub(super) fn draw_transmission(&mut self, now: u64, from: NodeId, to: NodeId) -> Transmission {
         if from == to {
             return Transmission::Arrives(now);
@@ -335,6 +355,7 @@ impl Network {
     }
 
     /// Draws the time of arrival on a link that nothing has slowed down.
+    #[inline(always)]
     pub(super) fn draw_arrival(&mut self, now: u64) -> u64 {
         let NetworkConfig { model, min_us, delta_us, gst_us, .. } = self.config;
         match model {

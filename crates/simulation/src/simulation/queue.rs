@@ -81,18 +81,20 @@ impl Queue {
     }
 
     /// Adds an entry with a sequence number from [`Queue::reserve_seq`].
-    #[inline]
+    #[inline(always)]
     pub(super) fn push(&mut self, at: u64, seq: u64, due: Due) {
-        let entry = Entry { at, seq, due };
         let bucket = at >> BUCKET_WIDTH_BITS;
-        if bucket <= self.current_bucket {
-            self.insert(entry);
-        } else if bucket - self.current_bucket < BUCKETS {
-            self.soon[(bucket % BUCKETS) as usize].push(entry);
-            self.soon_len += 1;
-        } else {
-            self.far.push(Reverse(entry));
+        if bucket <= self.current_bucket || bucket - self.current_bucket >= BUCKETS {
+            return self.push_outside_buckets(at, seq, due);
         }
+        self.soon[(bucket % BUCKETS) as usize].push(Entry { at, seq, due });
+        self.soon_len += 1;
+    }
+
+    #[inline(never)]
+    fn push_outside_buckets(&mut self, at: u64, seq: u64, due: Due) {
+        let entry = Entry { at, seq, due };
+        if at >> BUCKET_WIDTH_BITS <= self.current_bucket { self.insert(entry) } else { self.far.push(Reverse(entry)) }
     }
 
     /// Inserts an entry into the sorted list. It nearly always belongs at the end.
@@ -130,6 +132,13 @@ impl Queue {
         Some(entry)
     }
 
+    /// Removes the entries of the heap that `is_live` rejects, if it has more than `max_len`.
+    pub(super) fn prune(&mut self, max_len: usize, is_live: impl Fn(&Entry) -> bool) {
+        if self.far.len() > max_len {
+            self.far.retain(|Reverse(entry)| is_live(entry));
+        }
+    }
+
     /// Returns the number of the first non-empty bucket in `soon`.
     fn next_filled_bucket(&self) -> Option<u64> {
         if self.soon_len == 0 {
@@ -141,6 +150,7 @@ impl Queue {
     }
 
     /// Advances to the next bucket that has entries, and moves them into `near`.
+    #[inline(never)]
     fn advance(&mut self) {
         let far = self.far.peek().map(|Reverse(entry)| entry.at >> BUCKET_WIDTH_BITS);
         let soon = self.next_filled_bucket();
@@ -150,7 +160,8 @@ impl Queue {
             let bucket = &mut self.soon[(next % BUCKETS) as usize];
             self.soon_len -= bucket.len();
             bucket.sort_unstable_by_key(|entry| (entry.at, entry.seq));
-            bucket.iter().for_each(|entry| self.near.push_back(*entry));
+            self.near.clear();
+            self.near.extend(bucket.iter());
             bucket.clear();
         }
         while let Some(&Reverse(entry)) = self.far.peek()

@@ -27,7 +27,7 @@ impl Random {
 
     /// Returns a number in `0..bound` (`bound` ≥ 1), by a widening multiplication. The bias is below 2⁻³² for the
     /// bounds in use.
-    #[inline]
+    #[inline(always)]
     pub fn below(&mut self, bound: u64) -> u64 {
         debug_assert!(bound > 0);
         let word = self.word();
@@ -39,7 +39,7 @@ impl Random {
     }
 
     /// Returns a number in `low..=high`.
-    #[inline]
+    #[inline(always)]
     pub fn within(&mut self, low: u64, high: u64) -> u64 {
         debug_assert!(low <= high);
         low + self.below(high - low + 1)

@@ -121,6 +121,7 @@ impl Script {
     }
 
     /// Applies the first matching rule to a message that was just sent.
+    #[cold]
     pub(crate) fn apply_rules(&mut self, slot: u32, flight: &InFlight) {
         let applies = |rule: &Rule| flight.from != flight.to && matches_pattern(rule.pattern, flight);
         let Some(index) = self.rules.iter().position(applies) else { return };

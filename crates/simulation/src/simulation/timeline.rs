@@ -3,10 +3,16 @@
 //! The *cursor* is the event being viewed, and the *head* is the latest state computed. An *intervention* is a user's
 //! action, such as crashing a node. Intervening in the past starts a new branch.
 
+mod memory;
+mod recent;
+
+use super::budget::{self, Work};
 use super::types::Options;
 use super::world::{Adversary, Judge, World};
-use crate::scenario::{Action, Intervention, Scenario};
+use crate::scenario::{Action, Intervention, Scenario, bounds};
 use consensus_protocols::protocol::SettingsError;
+use memory::Saving;
+use recent::RecentWorlds;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -14,9 +20,47 @@ use std::sync::Arc;
 /// checkpoints doubles.
 const MAX_CHECKPOINTS: usize = 96;
 /// The maximum number of message slots in all checkpoints of a branch. Exceeding it has the same effect.
-const MAX_STORED_MESSAGES: usize = 2_000_000;
+const MAX_STORED_MESSAGES: usize = 750_000;
 /// The initial number of events between two checkpoints.
 const INITIAL_INTERVAL: u32 = 512;
+/// The number of events after which a seek asks again whether its [budget] allows it to continue.
+const BUDGET_INTERVAL: u32 = 2048;
+/// The number of events in one step of an interrupted seek.
+const EVENTS_PER_STEP: u32 = 64;
+
+/// How far a seek computes a run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Target {
+    /// Until it has this many events.
+    Event(u32),
+    /// Until the next event is due after this time, in µs.
+    Time(u64),
+}
+
+/// A seek that its budget has interrupted.
+struct Seek {
+    branch: Branch,
+    target: Target,
+}
+
+impl Work for Seek {
+    fn step(&mut self) -> bool {
+        // The FLP scheduler can take milliseconds for one event.
+        let events = if self.branch.head.network().adversarial() { 1 } else { EVENTS_PER_STEP };
+        (0..events).all(|_| self.branch.step_towards(self.target))
+    }
+
+    fn events(&self) -> u32 {
+        self.branch.head.events()
+    }
+
+    fn total_events(&self) -> Option<u32> {
+        match self.target {
+            Target::Event(event) if u64::from(event) <= bounds::EVENTS => Some(event),
+            _ => None,
+        }
+    }
+}
 
 /// One version of a run, determined by its interventions.
 #[derive(Clone)]
@@ -27,6 +71,8 @@ pub struct Branch {
     /// Saved states, oldest first. They can be shared with other branches, so a replay must replace their
     /// interventions.
     checkpoints: Vec<Rc<World>>,
+    /// Further checkpoints, near the moments that were last replayed.
+    recent: RecentWorlds,
     /// The current number of events between two checkpoints.
     interval: u32,
     /// The newest world that was computed.
@@ -39,6 +85,7 @@ impl Branch {
             parent,
             interventions,
             checkpoints: vec![Rc::new(world.clone())],
+            recent: RecentWorlds::default(),
             interval: INITIAL_INTERVAL,
             head: world,
         }
@@ -54,14 +101,49 @@ impl Branch {
         &self.interventions
     }
 
+    /// Returns whether `other` has the same events, as far as both have been computed.
+    fn has_run_of(&self, other: &Branch) -> bool {
+        self.head.options() == other.head.options()
+            && self.head.scenario == other.head.scenario
+            && self.interventions == other.interventions
+    }
+
     /// Computes the next event. Returns false if the run has ended.
     #[inline]
     fn step_head(&mut self) -> bool {
+        let megabytes_before = memory::megabytes();
         let last_checkpoint = self.checkpoints.last().map_or(0, |world| world.events());
         if self.head.events() >= last_checkpoint + self.interval {
             self.add_checkpoint();
         }
-        self.head.step()
+        let has_stepped = self.head.step();
+        if memory::megabytes() > megabytes_before {
+            self.save_memory(memory::megabytes());
+        }
+        has_stepped
+    }
+
+    /// Computes the next event unless `target` is reached. Returns whether it has.
+    fn step_towards(&mut self, target: Target) -> bool {
+        let is_needed = match target {
+            Target::Event(event) => self.head.events() < event,
+            Target::Time(at) => self.head.next_at().is_some_and(|next| next <= at),
+        };
+        is_needed && self.step_head()
+    }
+
+    /// Computes the events up to `target`.
+    fn extend(&mut self, target: Target) {
+        let is_ahead = |other: &Branch| other.head.events() > self.head.events() && other.has_run_of(self);
+        let prepared = |seek: &Seek| (seek.target == target && is_ahead(&seek.branch)).then(|| seek.branch.clone());
+        if let Some(prepared) = budget::find(prepared) {
+            *self = Branch { parent: self.parent, ..prepared };
+        }
+        while (0..BUDGET_INTERVAL).all(|_| self.step_towards(target)) {
+            if !budget::allows(|| Seek { branch: self.clone(), target }) {
+                return self.head.interrupt();
+            }
+        }
     }
 
     /// Saves the head as a checkpoint. Drops every other checkpoint if there are too many.
@@ -70,12 +152,31 @@ impl Branch {
         self.checkpoints.push(Rc::new(self.head.clone()));
         let messages: usize = self.checkpoints.iter().map(|world| world.traffic.slots()).sum();
         if self.checkpoints.len() > MAX_CHECKPOINTS || messages > MAX_STORED_MESSAGES {
-            let mut keep = false;
-            self.checkpoints.retain(|_| {
-                keep = !keep;
-                keep
-            });
-            self.interval *= 2;
+            self.thin_checkpoints();
+        }
+    }
+
+    /// Drops every other checkpoint.
+    fn thin_checkpoints(&mut self) {
+        let mut keep = false;
+        self.checkpoints.retain(|_| {
+            keep = !keep;
+            keep
+        });
+        self.interval = self.interval.saturating_mul(2).min(bounds::EVENTS as u32);
+    }
+
+    /// Drops checkpoints, or ends the run, if the program's memory has grown to too many `megabytes`.
+    #[cold]
+    fn save_memory(&mut self, megabytes: usize) {
+        match Saving::at(megabytes, self.head.events()) {
+            Some(Saving::Checkpoints(max)) => {
+                while self.checkpoints.len() > max {
+                    self.thin_checkpoints();
+                }
+            }
+            Some(Saving::End) => self.head.is_out_of_memory = true,
+            None => {}
         }
     }
 
@@ -92,9 +193,15 @@ impl Branch {
     fn replay(&self, event: u32, interventions: Arc<Vec<Intervention>>) -> World {
         // A checkpoint precedes the interventions at its own event.
         let first_later = self.checkpoints.partition_point(|world| world.events() <= event);
-        let mut world = World::clone(&self.checkpoints[first_later.saturating_sub(1)]);
+        let checkpoint = &self.checkpoints[first_later.saturating_sub(1)];
+        let recent = self.recent.before(event, &interventions).filter(|world| world.events() > checkpoint.events());
+        let mut world = World::clone(recent.as_ref().unwrap_or(checkpoint));
         world.set_interventions(interventions);
         world.scenario = self.head.scenario.clone();
+        if let Some(stop) = recent::worth_keeping(world.events(), event) {
+            while world.events() < stop && world.step() {}
+            self.recent.keep(&world);
+        }
         while world.events() < event && world.step() {}
         world
     }
@@ -182,7 +289,9 @@ impl Timeline {
     /// it stops at the end.
     pub fn seek(&mut self, event: u32) {
         let branch = &mut self.branches[self.current];
-        while branch.head.events() < event && branch.step_head() {}
+        if branch.head.events() < event {
+            branch.extend(Target::Event(event));
+        }
         if event >= branch.head.events() {
             self.cursor = None;
             return;
@@ -199,6 +308,33 @@ impl Timeline {
         self.cursor = Some(Box::new(branch.world_at(event)));
     }
 
+    /// Moves the cursor forward over all events that are due by the time `at`, in µs.
+    pub fn advance(&mut self, at: u64) {
+        if let Some(cursor) = &self.cursor {
+            let last_due = self.head().trace().events.partition_point(|event| event.at <= at) as u32;
+            self.seek(last_due.max(cursor.events()));
+        }
+        if self.cursor.is_none() {
+            self.branches[self.current].extend(Target::Time(at));
+        }
+    }
+
+    /// Returns the current branch as a timeline that has been computed only up to `event`, or to its head if that is
+    /// earlier.
+    pub fn up_to(&self, event: u32) -> Timeline {
+        let old = &self.branches[self.current];
+        let earlier = old.checkpoints.iter().filter(|checkpoint| checkpoint.events() <= event);
+        let branch = Branch {
+            parent: None,
+            interventions: old.interventions.clone(),
+            checkpoints: earlier.cloned().collect(),
+            recent: old.recent.clone(),
+            interval: old.interval,
+            head: old.world_at(event),
+        };
+        Timeline { branches: vec![branch], current: 0, cursor: None }
+    }
+
     /// Moves the cursor to the last computed event at or before the time `at`, in µs.
     pub fn seek_time(&mut self, at: u64) {
         self.seek(self.head().trace().events.partition_point(|event| event.at <= at) as u32);
@@ -207,7 +343,7 @@ impl Timeline {
     /// Executes `action` at the cursor. Returns false, and changes nothing, if the action has no effect.
     ///
     /// At the head, the action extends the current branch. In the past, or before later interventions, it starts a new
-    /// branch. No action is accepted once the event limit is reached or a user-written protocol has failed.
+    /// branch. No action is accepted once a limit is reached or a user-written protocol has failed.
     pub fn act(&mut self, action: Action) -> bool {
         let event = self.world().events();
         let executed = self.world().interventions().len();
@@ -261,8 +397,9 @@ impl Timeline {
         if checkpoints.is_empty() {
             checkpoints.push(before);
         }
+        let parent = Some((self.current, event));
         let branch =
-            Branch { parent: Some((self.current, event)), interventions, checkpoints, interval: old.interval, head };
+            Branch { parent, interventions, checkpoints, recent: old.recent.clone(), interval: old.interval, head };
         self.branches.push(branch);
         self.current = self.branches.len() - 1;
     }
@@ -299,14 +436,38 @@ mod tests {
     #[test]
     fn a_storm_of_messages_does_not_fill_the_memory() {
         let storm = r#"{"version": 1, "protocol": "reliable", "nodes": 25, "network": {"model": "partially-synchronous"},
-            "clients": {"count": 100, "operations": 1000, "think_ms": 0, "timeout_ms": 1}, "stop": {"events": 40000}}"#;
+            "clients": {"count": 100, "operations": 1, "think_ms": 0}, "stop": {"events": 40000}}"#;
         let scenario = Arc::new(Scenario::try_from_json(storm).unwrap());
         let mut timeline = Timeline::new(scenario, Vec::new(), Options::default(), None, None).unwrap();
         while timeline.step() {}
         let messages = |world: &Rc<World>| world.traffic.slots();
         let kept: Vec<usize> = timeline.branches[0].checkpoints.iter().map(messages).collect();
         assert!(kept.len() > 2 && kept.iter().sum::<usize>() <= MAX_STORED_MESSAGES, "{kept:?}");
+        assert!(kept.iter().any(|messages| *messages > MAX_STORED_MESSAGES / 30), "{kept:?}");
         timeline.seek(20_000);
         assert_eq!(timeline.world().events(), 20_000);
+    }
+
+    #[test]
+    fn a_full_memory_costs_checkpoints_and_then_ends_the_run_which_can_still_be_rewound() {
+        let busy = r#"{"version": 1, "protocol": "raft", "nodes": 5, "network": {"model": "synchronous"},
+            "clients": {"count": 5, "operations": 100000, "think_ms": 0}, "stop": {"at_ms": 1000000}}"#;
+        let scenario = Arc::new(Scenario::try_from_json(busy).unwrap());
+        let mut timeline = Timeline::new(scenario, Vec::new(), Options::default(), None, None).unwrap();
+        timeline.seek(15_000);
+        let earlier_hash = timeline.world().trace().hash();
+        timeline.branches[0].save_memory(bounds::MEMORY_MB);
+        timeline.seek(30_000);
+        assert!(timeline.branches[0].checkpoints.len() > 24, "a short run is not to blame");
+
+        timeline.branches[0].save_memory(bounds::MEMORY_MB * 4 / 5);
+        assert!(timeline.branches[0].checkpoints.len() <= 6);
+        assert!(timeline.step());
+
+        timeline.branches[0].save_memory(bounds::MEMORY_MB);
+        assert!(!timeline.step());
+        assert_eq!(timeline.world().cut_short_by(), Some(crate::simulation::Limit::Memory));
+        timeline.seek(15_000);
+        assert_eq!(timeline.world().trace().hash(), earlier_hash);
     }
 }

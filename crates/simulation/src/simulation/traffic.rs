@@ -5,7 +5,7 @@
 
 use super::network::InFlight;
 use super::types::MessageCounts;
-use crate::scenario::{Count, Pattern};
+use crate::scenario::{Count, Pattern, Scheduler};
 use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::protocol::NodeId;
 use std::ops::{Index, IndexMut};
@@ -21,8 +21,11 @@ pub(super) struct MessageHandle {
 #[derive(Clone)]
 pub(super) struct Traffic {
     slots: Vec<InFlight>,
-    /// Messages that wait for a manual delivery. Some may have been delivered since.
-    held: PersistentMap<MessageHandle>,
+    /// The number of messages in flight.
+    len: u32,
+    /// The messages in flight that are held or have been. Under a manual scheduler, these are all messages between two
+    /// nodes.
+    once_held: PersistentMap<MessageHandle>,
     next_id: u32,
     counts: Vec<MessageCounts>,
 }
@@ -31,7 +34,12 @@ impl Traffic {
     /// Creates the traffic of a protocol with `kinds` kinds of message.
     pub(super) fn new(kinds: usize) -> Self {
         let counts = vec![MessageCounts::default(); kinds];
-        Traffic { slots: Vec::new(), held: PersistentMap::default(), next_id: 0, counts }
+        Traffic { slots: Vec::new(), len: 0, once_held: PersistentMap::default(), next_id: 0, counts }
+    }
+
+    /// Returns the number of messages in flight.
+    pub(super) fn len(&self) -> usize {
+        self.len as usize
     }
 
     /// Returns the number of slots, including the free ones.
@@ -67,9 +75,25 @@ impl Traffic {
             self.slots.push(InFlight { live: false, ..flight });
         }
         self[slot] = flight;
+        self.len += 1;
         if flight.held {
-            self.held.insert(MessageHandle { id: flight.id, slot }, ());
+            self.once_held.insert(MessageHandle { id: flight.id, slot }, ());
         }
+    }
+
+    /// Takes the message in `slot` out of flight.
+    #[inline(always)]
+    pub(super) fn remove(&mut self, slot: u32) {
+        self[slot].live = false;
+        self.len -= 1;
+        if !self.once_held.is_empty() {
+            self.forget_hold(slot);
+        }
+    }
+
+    #[inline(never)]
+    fn forget_hold(&mut self, slot: u32) {
+        self.once_held.remove(&MessageHandle { id: self[slot].id, slot });
     }
 
     /// Makes the message in `slot` wait for a manual delivery.
@@ -78,7 +102,7 @@ impl Traffic {
         flight.held = true;
         // No queue entry has the sequence number 0, so this cancels the scheduled arrival.
         flight.seq = 0;
-        self.held.insert(MessageHandle { id: flight.id, slot }, ());
+        self.once_held.insert(MessageHandle { id: flight.id, slot }, ());
     }
 
     /// Holds all messages except those that a node sent to itself. They can be delivered from `now` on.
@@ -112,24 +136,27 @@ impl Traffic {
         flight.live && flight.id == id
     }
 
+    /// Returns whether the queue entry `seq` is the arrival of the message in `slot`, and not a cancelled one.
+    #[inline]
+    pub(super) fn arrives_with(&self, slot: u32, seq: u64) -> bool {
+        let flight = &self[slot];
+        flight.live && flight.seq == seq
+    }
+
     /// Returns the slot of message `id`, if it is in flight between two nodes.
     pub(super) fn find(&self, id: u32) -> Option<u32> {
+        if let Some((handle, ())) = self.once_held.from(MessageHandle { id, slot: 0 }).next()
+            && handle.id == id
+        {
+            return Some(handle.slot);
+        }
         let is_match = |(_, flight): &(u32, &InFlight)| flight.id == id && flight.from != flight.to;
         self.in_flight().find(is_match).map(|(slot, _)| slot)
     }
 
     /// Returns the slot of the oldest message that waits for a manual delivery.
-    ///
-    /// Also removes the stale handles before that message from `held`.
-    pub(crate) fn oldest_held(&mut self) -> Option<u32> {
-        loop {
-            let (&oldest, _) = self.held.iter().next()?;
-            let MessageHandle { id, slot } = oldest;
-            if self.contains(id, slot) && self[slot].held {
-                return Some(slot);
-            }
-            self.held.remove(&oldest);
-        }
+    pub(crate) fn oldest_held(&self) -> Option<u32> {
+        self.once_held.iter().map(|(handle, ())| handle.slot).find(|slot| self[*slot].held)
     }
 
     /// Returns the id and slot of each message between two nodes that matches `pattern`, ignoring `pattern.skip`.
@@ -140,17 +167,19 @@ impl Traffic {
     }
 
     /// Returns the ids and slots of the `count` oldest matching messages, after skipping `pattern.skip` of them.
-    pub(crate) fn oldest_matching(&self, pattern: Pattern, count: Count) -> Vec<MessageHandle> {
-        let mut messages: Vec<MessageHandle> = self.all_matching(pattern).collect();
-        let skip = messages.len().min(pattern.skip as usize);
-        let end = match count {
-            Count::Number(number) => skip + number as usize,
-            Count::All => messages.len(),
+    pub(crate) fn oldest_matching(&self, pattern: Pattern, count: Count, scheduler: Scheduler) -> Vec<MessageHandle> {
+        let skip = pattern.skip as usize;
+        let count = match count {
+            Count::Number(number) => number as usize,
+            Count::All => usize::MAX,
         };
-        messages.sort_unstable();
-        messages.truncate(end);
-        messages.drain(..skip);
-        messages
+        if scheduler == Scheduler::Random {
+            let mut messages = Vec::from_iter(self.all_matching(pattern));
+            messages.sort_unstable();
+            return messages.into_iter().skip(skip).take(count).collect();
+        }
+        let messages = self.once_held.iter().map(|(handle, ())| *handle);
+        messages.filter(|handle| matches_pattern(pattern, &self[handle.slot])).skip(skip).take(count).collect()
     }
 
     /// Returns the messages in flight from one node to another, in the order in which they were sent.

@@ -1,8 +1,11 @@
 //! Small data types that the simulator's modules share: options, end reasons, counters and time intervals.
 
 use super::random::Random;
+use crate::english::thousands;
+use crate::scenario::bounds;
 use consensus_protocols::protocol::NodeId;
 use serde::Serialize;
+use std::fmt;
 
 /// What a run records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,8 +27,8 @@ impl Default for Options {
 pub enum EndReason {
     /// `stop.at_ms` was reached.
     Time,
-    /// `stop.events`, or the engine's bound, was reached.
-    Events,
+    /// `stop.events`, or a limit of the engine, was reached.
+    Limit(Limit),
     /// The run made no more progress.
     Quiescent,
     /// No event was left.
@@ -42,12 +45,34 @@ impl EndReason {
     pub fn word(&self) -> &'static str {
         match self {
             EndReason::Time => "time",
-            EndReason::Events => "events",
+            EndReason::Limit(Limit::Events(_)) => "events",
+            EndReason::Limit(Limit::MessagesInFlight) => "messages",
+            EndReason::Limit(Limit::Memory) => "memory",
             EndReason::Quiescent => "quiescent",
             EndReason::Idle => "idle",
             EndReason::Rejected(_) => "error",
             EndReason::Unmet(_) => "expectation",
         }
+    }
+}
+
+/// A limit on the size of a run. It is displayed as a quantity, such as "100,000 messages in flight".
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Limit {
+    Events(u32),
+    MessagesInFlight,
+    /// Unlike the other limits, this one depends on what else the program holds.
+    Memory,
+}
+
+impl fmt::Display for Limit {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (number, unit) = match *self {
+            Limit::Events(events) => (events as usize, "events"),
+            Limit::MessagesInFlight => (bounds::MESSAGES_IN_FLIGHT, "messages in flight"),
+            Limit::Memory => (bounds::MEMORY_MB, "MB of memory"),
+        };
+        write!(formatter, "{} {unit}", thousands(number))
     }
 }
 

@@ -80,15 +80,17 @@ impl Values {
         if let Some(change) = parse_membership(text, nodes) {
             return change.into();
         }
+        if machine == StateMachine::Log {
+            return self.text(text);
+        }
         let words: Vec<&str> = text.split(' ').collect();
-        let op = match (machine, &words[..]) {
-            (StateMachine::Log, _) => return self.text(text),
-            (_, ["read"]) => Op::Read(None),
-            (_, ["write", written]) => Op::Write(None, self.text(written)),
-            (_, ["cas", old, new]) => Op::Cas(None, self.text(old), self.text(new)),
-            (_, ["get", key]) => Op::Read(Some(self.text(key))),
-            (_, ["put", key, written]) => Op::Write(Some(self.text(key)), self.text(written)),
-            (_, ["cas", key, old, new]) => Op::Cas(Some(self.text(key)), self.text(old), self.text(new)),
+        let op = match words[..] {
+            ["read"] => Op::Read(None),
+            ["write", written] => Op::Write(None, self.text(written)),
+            ["cas", old, new] => Op::Cas(None, self.text(old), self.text(new)),
+            ["get", key] => Op::Read(Some(self.text(key))),
+            ["put", key, written] => Op::Write(Some(self.text(key)), self.text(written)),
+            ["cas", key, old, new] => Op::Cas(Some(self.text(key)), self.text(old), self.text(new)),
             _ => return self.text(text),
         };
         self.push(op)

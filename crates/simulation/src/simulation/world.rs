@@ -49,10 +49,10 @@ use super::script::{Interventions, Script};
 use super::step_notes::StepNotes;
 use super::trace::{Event, EventKind, Milestone, MilestoneKind, Trace};
 use super::traffic::Traffic;
-use super::types::{EndReason, Options};
+use super::types::{EndReason, Limit, Options};
 use super::values::Values;
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
-use crate::scenario::{Action, Condition, Intervention, Scenario, Step};
+use crate::scenario::{Action, Condition, Intervention, Scenario, Step, bounds};
 use crate::simulation::account::{Account, EpochEvent};
 use byzantine::ByzantineNodes;
 use consensus_protocols::erased::cluster::Cluster;
@@ -86,6 +86,8 @@ pub struct World {
     events: u32,
     queue: Queue,
     ended: Option<EndReason>,
+    /// Set by the timeline when the program has no memory left for this run.
+    pub(super) is_out_of_memory: bool,
 
     // The nodes.
     /// The protocol's state on each node.
@@ -153,8 +155,8 @@ impl World {
     pub fn step(&mut self) -> bool {
         let before = self.events;
         while self.events == before && self.ended.is_none() {
-            if self.at_event_limit() {
-                self.end(EndReason::Events);
+            if let Some(limit) = self.reached_limit() {
+                self.end(EndReason::Limit(limit));
             } else if self.interventions.is_due(self.events) {
                 let interventions = self.interventions.all().clone();
                 let index = self.interventions.advance();
@@ -188,20 +190,31 @@ impl World {
         &self.notes.sent_contents
     }
 
-    /// Returns whether the run has reached its event limit.
-    pub fn at_event_limit(&self) -> bool {
-        u64::from(self.events) >= self.scenario.stop.max_events()
+    /// Returns the limit that keeps the run from executing another event.
+    #[inline]
+    pub fn reached_limit(&self) -> Option<Limit> {
+        if u64::from(self.events) >= self.scenario.stop.max_events() {
+            Some(Limit::Events(self.events))
+        } else if self.traffic.len() >= bounds::MESSAGES_IN_FLIGHT {
+            Some(Limit::MessagesInFlight)
+        } else {
+            self.is_out_of_memory.then_some(Limit::Memory)
+        }
     }
 
-    /// Returns whether the engine's limit on events has ended the run before the end that its scenario asks for.
-    pub fn is_cut_short(&self) -> bool {
-        self.ended == Some(EndReason::Events) && self.scenario.stop.events.is_none()
+    /// Returns the limit of the engine that has ended the run before the end that its scenario asks for.
+    pub fn cut_short_by(&self) -> Option<Limit> {
+        match self.ended {
+            Some(EndReason::Limit(Limit::Events(_))) if self.scenario.stop.events.is_some() => None,
+            Some(EndReason::Limit(limit)) => Some(limit),
+            _ => None,
+        }
     }
 
-    /// Returns whether the user can still act. An action resumes an ended run, unless it reached the event limit or a
-    /// handler failed.
+    /// Returns whether the user can still act. An action resumes an ended run, unless it reached a limit or a handler
+    /// failed.
     pub fn accepts_actions(&self) -> bool {
-        !self.at_event_limit() && self.failure().is_none()
+        self.reached_limit().is_none() && self.failure().is_none()
     }
 
     /// Returns the next node to start. All nodes start before any other event.
@@ -216,8 +229,14 @@ impl World {
         self.ended = Some(self.end_with_expectations(ended));
     }
 
+    /// Ends a run for which its [budget](super::budget) has no time left.
+    pub(super) fn interrupt(&mut self) {
+        self.end(EndReason::Limit(Limit::Events(self.events)));
+    }
+
     /// Executes the script step or queue entry that is due next, or ends the run. This does not always produce an
     /// event.
+    #[inline(always)]
     fn advance(&mut self) {
         let queue_at = self.next_due();
         let script_at = self.script_due(queue_at);
@@ -266,15 +285,12 @@ impl World {
     }
 
     /// Removes stale entries from the front of the queue, and returns the time of the next entry, in µs.
-    #[inline]
+    #[inline(always)]
     fn next_due(&mut self) -> Option<u64> {
         loop {
             let entry = self.queue.peek()?;
             let live = match entry.due {
-                Due::Arrival { slot } => {
-                    let flight = &self.traffic[slot];
-                    flight.live && flight.seq == entry.seq
-                }
+                Due::Arrival { slot } => self.traffic.arrives_with(slot, entry.seq),
                 Due::Written { node } => self.nodes[NodeId(node)].disk.expects(entry.seq),
                 _ if entry.seq < self.script.ignored_below || self.suspension.is_some() => false,
                 Due::Client { client } => self.clients.expects(client, entry.seq),
@@ -290,7 +306,7 @@ impl World {
     /// Returns the earliest possible time of the next event, in µs. `None` if the run has ended or only a manual step
     /// can continue it. The call has no visible effect.
     pub fn next_at(&mut self) -> Option<u64> {
-        if self.ended.is_some() || self.at_event_limit() {
+        if self.ended.is_some() || self.reached_limit().is_some() {
             return None;
         }
         if self.interventions.is_due(self.events)
@@ -333,11 +349,16 @@ impl World {
     }
 
     /// Records an event and returns its number.
+    #[inline]
     fn record_event(&mut self, kind: EventKind, node: NodeId, peer: NodeId, aux: u8, data: u32, cause: u32) -> u32 {
         let number = self.events;
         self.events += 1;
         if self.options.trace {
-            self.trace.record(Event { at: self.now, cause: cause.min(number), data, kind, node, peer, aux });
+            let event = Event { at: self.now, cause: cause.min(number), data, kind, node, peer, aux };
+            self.trace.record(event);
+            if matches!(kind, EventKind::Drop | EventKind::Duplicate | EventKind::Delay) {
+                self.account.record_message_fault(number, event);
+            }
         }
         number
     }

@@ -1,6 +1,6 @@
 //! Actions that undo the user's changes to a run, or restart it with or without the injected faults.
 
-use super::planning::{defer, plan_run};
+use super::planning::{change_when_planned, defer, plan, plan_few_events};
 use super::screens::{resume_playback, start_with};
 use crate::browser::navigation::actions::{notify, report_error, show_error};
 use crate::browser::navigation::state::ScreenState;
@@ -16,9 +16,8 @@ use std::time::Duration;
 
 /// Undoes the last change to the run.
 pub(crate) fn undo_change(cx: &AppContext) {
-    Playback::of(cx).change(Player::undo);
     // Some changes, such as making a node Byzantine, replace the scenario, so undoing them does too.
-    show_revision(cx);
+    change_when_planned(cx, Player::undo, |cx, ()| show_revision(cx));
 }
 
 /// Replaces the run by the replay that `open` begins, and stays on the screen. A long replay continues between frames.
@@ -46,11 +45,12 @@ pub(crate) fn replay(cx: &AppContext, open: impl FnOnce(&mut Player) -> Result<(
 
 /// Goes to before `event`. If that is a crash, takes it out of the run, so that playing on does not repeat it.
 pub(crate) fn go_back(cx: &AppContext, event: u32) {
-    match Playback::of(cx).change(|player| changes::take_back_crash(player, event)) {
+    let report = move |cx: &AppContext, result| match result {
         Ok(true) => show_revision(cx),
         Ok(false) => Playback::of(cx).seek(event),
         Err(error) => show_error(cx, error),
-    }
+    };
+    change_when_planned(cx, move |player| changes::take_back_crash(player, event), report);
 }
 
 /// Turns a dial of the Network panel. A new delay shows only as time passes, so it resumes playback.
@@ -73,7 +73,7 @@ pub(crate) fn show_revision(cx: &AppContext) {
 
 /// Starts the run again without its faults.
 pub(crate) fn start_again(cx: &AppContext) {
-    if let Some(planning) = plan_run(cx, changes::start_again) {
+    if let Some(planning) = plan_few_events(cx, changes::start_again) {
         return defer(cx, planning, start_again);
     }
     report_error(cx, start_with(cx, changes::start_again));
@@ -83,7 +83,7 @@ pub(crate) fn start_again(cx: &AppContext) {
 /// faults cannot be replayed in the new run.
 pub(crate) fn start_changed(cx: &AppContext, change: impl FnOnce(&Scenario) -> Scenario + Clone + 'static) {
     let copy = change.clone();
-    if let Some(planning) = plan_run(cx, move |player| changes::start_changed(player, copy.clone())) {
+    if let Some(planning) = plan_few_events(cx, move |player| changes::start_changed(player, copy.clone())) {
         return defer(cx, planning, move |cx| start_changed(cx, change.clone()));
     }
     let had_changes = Playback::of(cx).query(changes::can_start_again);
@@ -98,7 +98,7 @@ pub(crate) fn start_changed(cx: &AppContext, change: impl FnOnce(&Scenario) -> S
 
 /// Starts the run again with the faults of the previous one.
 pub(crate) fn replay_faults(cx: &AppContext) {
-    if let Some(planning) = plan_run(cx, changes::replay_faults) {
+    if let Some(planning) = plan(cx, changes::replay_faults) {
         return defer(cx, planning, replay_faults);
     }
     if let Err(error) = start_with(cx, changes::replay_faults) {

@@ -1,6 +1,7 @@
 //! Actions that open, change and leave the lanes, in which runs are shown side by side.
 
 use super::changes::start_changed;
+use super::planning::{defer, plan_run};
 use super::run::intervene_together;
 use super::screens::{resume_playback, show_run, show_run_on, visit_with};
 use crate::browser::navigation::actions::{close_overlay, report_error};
@@ -28,6 +29,9 @@ pub(crate) fn open_lanes(cx: &AppContext, recording: Recording) -> Result<(), Ac
 
 /// Shows the visitor's faults side by side, or else the comparison's example.
 pub(crate) fn compare(cx: &AppContext, comparison: Comparison) {
+    if let Some(planning) = plan_run(cx, move |player| player.open(comparison.of(player.recording()))) {
+        return defer(cx, planning, move |cx| compare(cx, comparison));
+    }
     let recording = comparison.of(Playback::of(cx).query(Player::recording));
     report_error(cx, visit_with(cx, || open_lanes(cx, recording)));
     resume_playback(cx);
@@ -48,7 +52,17 @@ pub(crate) fn choose(cx: &AppContext, choice: SetupChoice) {
 
 /// Changes the lanes at the displayed time.
 pub(crate) fn change_lanes(cx: &AppContext, change: impl FnOnce(&mut SideBySide)) {
-    report_error(cx, Playback::of(cx).change(|player| player.change_lanes(change)));
+    let Some(mut setup) = Playback::of(cx).query(|player| player.side_by_side().cloned()) else { return };
+    change(&mut setup);
+    set_lanes(cx, setup);
+}
+
+fn set_lanes(cx: &AppContext, setup: SideBySide) {
+    let copy = setup.clone();
+    if let Some(planning) = plan_run(cx, move |player| player.change_lanes(|lanes| *lanes = copy.clone())) {
+        return defer(cx, planning, move |cx| set_lanes(cx, setup.clone()));
+    }
+    report_error(cx, Playback::of(cx).change(|player| player.change_lanes(|lanes| *lanes = setup)));
     Playback::of(cx).publish();
     save_to_history(cx);
 }

@@ -1,4 +1,4 @@
-//! Defers an action until the FLP scheduler has planned the events that it needs.
+//! Defers an action until the events that it needs have been simulated between frames.
 //!
 //! An action that may simulate many events first calls [`plan_run`] with a dry run of itself. If that returns work
 //! to do, the action passes it to [`defer`], and is called again when the work is done.
@@ -7,6 +7,7 @@ use crate::browser::navigation::actions::close_overlay;
 use crate::browser::navigation::state::{Screen, ScreenState};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom;
+use crate::browser::play::planning::PlanningJob;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::{DeferredAction, PlayState};
 use consensus_presentation::player::{Planning, Player};
@@ -17,22 +18,31 @@ use std::time::Duration;
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const CANCELLED: &str = "You have cancelled the opening of this run. Reload the page to try again.";
 
-/// Returns the planning that `dry_run` needs in the current run, if any. `dry_run` gets a copy of the player.
-pub(crate) fn plan_run<T>(cx: &AppContext, dry_run: impl Fn(&mut Player) -> T + 'static) -> Option<Planning> {
-    plan_for(cx, &Playback::of(cx).scenario(), dry_run)
+/// Returns the planning that `dry_run` needs, if any. `dry_run` gets a copy of the player.
+pub(crate) fn plan<T>(cx: &AppContext, dry_run: impl Fn(&mut Player) -> T + 'static) -> Option<Planning> {
+    let player = Playback::of(cx).snapshot();
+    Planning::start(dom::now, move || drop(dry_run(&mut player.snapshot())))
 }
 
-/// Works like [`plan_run`], for an operation that opens a run of `scenario`.
+/// Returns the planning for an operation on the events of the current run. A short run needs no dry run.
+pub(crate) fn plan_run<T>(cx: &AppContext, dry_run: impl Fn(&mut Player) -> T + 'static) -> Option<Planning> {
+    if Playback::of(cx).query(Player::is_slow_to_replay) { plan(cx, dry_run) } else { None }
+}
+
+/// Returns the planning for an operation that simulates few events, which are slow only under the FLP scheduler.
+pub(crate) fn plan_few_events<T>(cx: &AppContext, dry_run: impl Fn(&mut Player) -> T + 'static) -> Option<Planning> {
+    let scheduler = Playback::of(cx).read(|session, _| session.scenario().network.scheduler);
+    if scheduler == Scheduler::Adversary { plan(cx, dry_run) } else { None }
+}
+
+/// Returns the planning for an operation that starts a run of `scenario`.
 pub(crate) fn plan_for<T>(
     cx: &AppContext,
     scenario: &Scenario,
     dry_run: impl Fn(&mut Player) -> T + 'static,
 ) -> Option<Planning> {
-    if scenario.network.scheduler != Scheduler::Adversary {
-        return None;
-    }
-    let player = Playback::of(cx).query(Player::snapshot);
-    Planning::start(dom::now, move || drop(dry_run(&mut player.snapshot())))
+    let is_slow = scenario.network.scheduler == Scheduler::Adversary || scenario.opens_at_us.is_some();
+    if is_slow { plan(cx, dry_run) } else { None }
 }
 
 /// Returns the planning that is needed to open a link or a scenario file, and then to call `dry_run`.
@@ -46,7 +56,7 @@ pub(crate) fn plan_link(cx: &AppContext, text: &str, dry_run: impl Fn(&mut Playe
         return plan_for(cx, &scenario.clone(), move |player| player.start(&scenario).map(|()| dry_run(player)));
     }
     let (recording, _) = link::decode(text).ok()?;
-    plan_for(cx, &recording.scenario.clone(), move |player| player.open(recording.clone()).map(|()| dry_run(player)))
+    plan(cx, move |player| player.open(recording.clone()).map(|()| dry_run(player)))
 }
 
 /// Pauses the run, shows the progress of `planning`, and then calls `action`. The action is dropped if the user
@@ -54,12 +64,14 @@ pub(crate) fn plan_link(cx: &AppContext, text: &str, dry_run: impl Fn(&mut Playe
 pub(crate) fn defer(cx: &AppContext, planning: Planning, action: impl Fn(&AppContext) + 'static) {
     Playback::of(cx).pause();
     Playback::of(cx).publish();
-    let resume = cx.on_with(Rc::new(action), |cx, action| {
+    let job = PlanningJob::from(planning);
+    // The action finds the results of the job only while the job exists.
+    let resume = cx.on_with((Rc::new(action), job.clone()), |cx, (action, _job)| {
         cx.update(|play: &mut PlayState| play.deferred = None);
         action(cx);
     });
     close_overlay(cx);
-    cx.update(|play: &mut PlayState| play.deferred = Some(DeferredAction { job: planning.into(), resume }));
+    cx.update(|play: &mut PlayState| play.deferred = Some(DeferredAction { job, resume }));
 }
 
 /// Applies `change` to the player as soon as its events are planned, and passes the result to `then`.
@@ -68,7 +80,7 @@ pub(crate) fn change_when_planned<T>(
     change: impl Fn(&mut Player) -> T + Clone + 'static,
     then: impl Fn(&AppContext, T) + 'static,
 ) {
-    let planning = plan_run(cx, change.clone());
+    let planning = plan(cx, change.clone());
     let action = move |cx: &AppContext| then(cx, Playback::of(cx).change(&change));
     match planning {
         Some(planning) => defer(cx, planning, action),

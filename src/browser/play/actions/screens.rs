@@ -36,10 +36,10 @@ pub(crate) fn start_in_playground(cx: &AppContext, scenario: &Scenario) -> Resul
 /// Saves the playground's run if it is on screen, so that *Play* can return to it.
 pub(crate) fn suspend_run(cx: &AppContext) {
     if matches!(cx.get::<ScreenState>().screen, Screen::Run) {
-        let recording = Some(Rc::new(Playback::of(cx).query(Player::recording)));
+        let player = Some(Playback::of(cx).snapshot());
         let link = Playback::of(cx).query(Player::link).ok();
         let playing = Playback::of(cx).playing();
-        cx.update(|play: &mut PlayState| play.suspended = SuspendedRun { recording, link, playing, replaced: false });
+        cx.update(|play: &mut PlayState| play.suspended = SuspendedRun { player, link, playing, replaced: false });
     }
 }
 
@@ -51,11 +51,11 @@ pub(crate) fn leads_to_suspended_run(cx: &AppContext, link: &str) -> bool {
 
 /// Returns to the playground's suspended run, or to the default run if that cannot be restored.
 pub(crate) fn resume_suspended_run(cx: &AppContext) {
-    let SuspendedRun { recording, playing, replaced, .. } = cx.get::<PlayState>().suspended.clone();
+    let SuspendedRun { player: suspended, playing, replaced, .. } = cx.get::<PlayState>().suspended.clone();
     // Reopening loses the run's branches, so do it only if the player has had another run since.
     if replaced {
-        let restored = match recording {
-            Some(recording) => Playback::of(cx).change(|player| player.open((*recording).clone())).is_ok(),
+        let restored = match suspended {
+            Some(suspended) => Playback::of(cx).change(|player| player.reopen(&suspended)).is_ok(),
             None => false,
         };
         if !restored {

@@ -3,7 +3,9 @@
 use crate::browser::platform::files::JavaScriptError;
 use crate::browser::platform::{download, png};
 use consensus_engine::session::Session;
-use consensus_figures::figure::{Figure, FigureError, Kind, Moment, Options, Request, Slides, has_storyboard, words};
+use consensus_figures::figure::{
+    Figure, FigureError, Kind, Moment, Options, Request, Slides, episode_names, has_storyboard, words,
+};
 use consensus_presentation::player::Player;
 use consensus_protocols::protocol::{MessageKind, NodeId};
 use yew::NodeRef;
@@ -102,6 +104,8 @@ impl Format {
 pub(super) struct Pictures {
     pub svgs: Vec<String>,
     pub advice: String,
+    /// The names of the episodes from which a diagram can be chosen.
+    pub episodes: Vec<String>,
 }
 
 /// The reason why a figure could not be drawn or saved.
@@ -229,7 +233,7 @@ impl Choices {
     }
 
     /// Calls `build` with the session, the current time, the request and the options.
-    pub(super) fn with_request<T>(
+    fn with_request<T>(
         &self,
         player: &Player,
         build: impl FnOnce(&Session, u64, &Request, &Options) -> Result<T, FigureError>,
@@ -242,12 +246,13 @@ impl Choices {
         self.with_request(player, |session, now_us, request, options| {
             if self.figure_type == FigureType::EachBeat {
                 let slides = Slides::of(session, now_us, request, options)?;
-                return Ok(Pictures { svgs: slides.svgs(), advice: slides.advice().join(" ") });
+                return Ok(Pictures { svgs: slides.svgs(), advice: slides.advice().join(" "), episodes: Vec::new() });
             }
             let figure = Figure::with(session, now_us, request, options)?;
             let is_diagram = self.figure_type == FigureType::Spacetime;
             let advice = if is_diagram { figure.advice_beside_menu() } else { figure.advice().join(" ") };
-            Ok(Pictures { svgs: vec![figure.svg()], advice })
+            let episodes = if is_diagram && self.from.is_none() { episode_names(&figure) } else { Vec::new() };
+            Ok(Pictures { svgs: vec![figure.svg()], advice, episodes })
         })
     }
 

@@ -2,8 +2,7 @@
 
 use crate::browser::navigation::actions::close_overlay;
 use crate::browser::platform::context::{store, use_app_context};
-use crate::browser::play::actions::planning::plan_run;
-use crate::browser::play::planning::use_planning;
+use crate::browser::play::planning::use_planned;
 use crate::browser::play::run::use_run;
 use crate::browser::teach::steps::stops::{Edit, StopsEditor};
 use crate::browser::widgets::copy_field::{embed_snippets, link_field};
@@ -30,22 +29,34 @@ pub(super) struct StoryProps {
     pub has_controls: bool,
 }
 
-/// Renders the editor once the FLP scheduler, if the run has it, has planned the events that the story covers.
+/// Renders the editor once the events that the story covers have been simulated.
 #[component]
 pub(super) fn Story(props: &StoryProps) -> Html {
     let cx = use_app_context();
-    let planning = use_planning((), |()| plan_run(&cx, |player| story::draft(player)), cx.on(close_overlay));
-    planning.unwrap_or_else(|| html! { <PlannedStory ..props.clone() /> })
+    let player = use_run().player;
+    let last_story = cx.get::<LastStory>();
+    let first_draft = move || match &last_story.0 {
+        Some((recording, slide)) if player.has_run_of(recording) => Ok(slide.clone()),
+        _ => story::draft(&player.snapshot()).map(Rc::new),
+    };
+    match use_planned((), first_draft, cx.on(close_overlay)) {
+        Ok(first_draft) => html! { <PlannedStory story={props.clone()} first_draft={(*first_draft).clone()} /> },
+        Err(progress) => progress,
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct PlannedStoryProps {
+    story: StoryProps,
+    first_draft: Result<Rc<Value>, SlideError>,
 }
 
 #[component]
-fn PlannedStory(&StoryProps { layout, has_controls }: &StoryProps) -> Html {
+fn PlannedStory(PlannedStoryProps { story, first_draft }: &PlannedStoryProps) -> Html {
+    let StoryProps { layout, has_controls } = *story;
     let cx = use_app_context();
     let run = use_run();
-    let draft = use_state(|| match &cx.get::<LastStory>().0 {
-        Some((recording, slide)) if run.has_run_of(recording) => Ok(slide.clone()),
-        _ => story::draft(&run).map(Rc::new),
-    });
+    let draft = use_state(|| first_draft.clone());
     let link = draft.as_ref().ok().map(|slide| slide["link"].clone());
     let outline = use_memo(link, |_| Outline::of(&*(*draft).clone()?).map(Rc::new));
     let edit_error = use_state(|| None);

@@ -160,7 +160,7 @@ fn observed(observation: &Observation, moment: &Moment<'_>) -> Checked {
             ensure!(!world.scripted() && repeated.count() >= *retries as usize);
         }
         Observation::AdversaryGaveUp(at) => ensure!(*at <= world.now() && !world.adversary_periods().is_empty()),
-        Observation::EventLimit(events) => ensure!(u64::from(*events) >= world.scenario().stop.max_events()),
+        Observation::LimitReached(_) => ensure!(!world.clone().step()),
         Observation::Violated(name) => ensure!(matches!(status(name), Some(Status::Violated { .. }))),
         Observation::Disagreement { index, sides } => {
             for (node, name) in sides {

@@ -217,7 +217,10 @@ fn the_largest_workload() {
         scenario.stop = Stop { at_us: None, events: Some(events), quiescent: false };
         let mut session = Session::try_new(scenario).unwrap();
         session.run();
-        assert_eq!((session.world().events(), ended(&session)), (events as u32, "events"), "{}", info.id);
+        let is_flooded = session.world().in_flight().count() >= bounds::MESSAGES_IN_FLIGHT;
+        let reason = if is_flooded { "messages" } else { "events" };
+        assert_eq!(ended(&session), reason, "{}", info.id);
+        assert!(is_flooded || session.world().events() == events as u32, "{}", info.id);
         assert!(!session.report().violated());
     }
 }

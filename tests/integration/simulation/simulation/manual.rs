@@ -187,3 +187,15 @@ fn a_run_that_is_taken_over_waits_for_manual_steps() {
     let again = Session::open(link::decode(&link).expect("a recording").0).expect("a session");
     assert_eq!(again.report().json(), session.report().json());
 }
+
+#[test]
+fn deliver_still_finds_a_message_that_waits_at_a_paused_node() {
+    let script = json!([
+        { "do": "propose", "node": 0, "value": "x" },
+        { "do": "pause", "node": 1 },
+        { "do": "deliver", "match": { "to": 1 } },
+        { "do": "drop", "match": { "to": 1 } },
+        { "do": "deliver", "match": { "to": 1 } },
+    ]);
+    assert_eq!(step_error("best-effort", script), "script[4]: deliver: no message in flight to n1");
+}

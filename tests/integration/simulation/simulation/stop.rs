@@ -161,3 +161,18 @@ fn stops_at_the_first_condition_that_is_met() {
     let stop = json!({ "at_ms": 60_000, "events": 10, "quiescent": true });
     assert_eq!(run_until_stop("raft", partially_synchronous(), propose(), json!({}), stop).1, "events");
 }
+
+#[test]
+fn stops_at_the_limit_on_messages_in_flight_and_can_be_changed_before_it() {
+    let flood = json!({ "nodes": 25, "clients": { "count": 100, "operations": 1000, "think_ms": 0, "timeout_ms": 1 } });
+    let network = json!({ "model": "synchronous", "min_ms": 5000, "delta_ms": 5000 });
+    let (mut session, reason, _) = run_until_stop("reliable", network, json!([]), flood, json!({ "at_ms": 60_000 }));
+    assert_eq!(reason, "messages");
+    assert!((100_000..110_000).contains(&session.world().in_flight().count()));
+    assert_eq!(session.world().cut_short_by().unwrap().to_string(), "100,000 messages in flight");
+
+    let crash = || consensus_simulation::scenario::Verb::Crash { node: consensus_protocols::protocol::NodeId(0) };
+    assert!(!session.perform(crash()));
+    session.back();
+    assert!(session.perform(crash()));
+}

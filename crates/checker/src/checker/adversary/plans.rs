@@ -1,9 +1,10 @@
-//! Remembers the adversarial scheduler's plans, and lets a caller limit the time that is spent on new ones.
+//! Remembers the adversarial scheduler's plans.
 //!
 //! A plan takes milliseconds, whereas an event takes a microsecond. Replays of a run on one thread therefore share
 //! their plans, even if they belong to different sessions.
 
 use consensus_simulation::scenario::Scenario;
+use consensus_simulation::simulation::budget::{self, Work};
 use consensus_simulation::simulation::{Pick, World};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -15,26 +16,25 @@ const MAX_SCENARIOS: usize = 32;
 /// The plans of all runs of one scenario, by the number of events and the hash of their trace.
 type Plans = BTreeMap<(u32, u64), Vec<Pick>>;
 
-/// The state of a call to [`with_budget`].
-struct Budget {
-    has_time: Box<dyn Fn() -> bool>,
-    /// The first run that was denied a plan.
-    interrupted: Option<World>,
+/// A run that was denied a plan. Continuing it makes its plans known.
+struct Unplanned(World);
+
+impl Work for Unplanned {
+    fn step(&mut self) -> bool {
+        self.0.step()
+    }
+
+    fn events(&self) -> u32 {
+        self.0.events()
+    }
+
+    fn is_open_ended(&self) -> bool {
+        true
+    }
 }
 
 thread_local! {
     static KNOWN: RefCell<Vec<(Arc<Scenario>, Plans)>> = RefCell::default();
-    static BUDGET: RefCell<Option<Budget>> = const { RefCell::new(None) };
-}
-
-/// Calls `work`, and computes new plans for it only while `has_time` returns true.
-///
-/// After that, each run ends where it needs a new plan, so the results of `work` must be discarded. Returns the first
-/// such run as it was before it ended, or `None` if no plan was denied.
-pub fn with_budget(has_time: impl Fn() -> bool + 'static, work: impl FnOnce()) -> Option<World> {
-    let outer = BUDGET.replace(Some(Budget { has_time: Box::new(has_time), interrupted: None }));
-    work();
-    BUDGET.replace(outer)?.interrupted
 }
 
 /// Returns the known plan for `world`, or else calls `compute`. Returns `None` if the budget forbids that.
@@ -43,22 +43,12 @@ pub(super) fn find_or_compute(world: &World, compute: impl FnOnce() -> Vec<Pick>
     if let Some(plan) = with_plans(world.scenario(), |plans| plans.get(&key).cloned()) {
         return Some(plan);
     }
-    if !may_plan(world) {
+    if !budget::allows(|| Unplanned(world.clone())) {
         return None;
     }
     let plan = compute();
     with_plans(world.scenario(), |plans| plans.insert(key, plan.clone()));
     Some(plan)
-}
-
-fn may_plan(world: &World) -> bool {
-    BUDGET.with_borrow_mut(|budget| {
-        let Some(budget) = budget else { return true };
-        if budget.interrupted.is_none() && !(budget.has_time)() {
-            budget.interrupted = Some(world.clone());
-        }
-        budget.interrupted.is_none()
-    })
 }
 
 fn with_plans<T>(scenario: &Arc<Scenario>, access: impl FnOnce(&mut Plans) -> T) -> T {

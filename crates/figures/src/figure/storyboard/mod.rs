@@ -85,8 +85,8 @@ impl Storyboard {
             return Err(FigureError::LogTooLong { max_entries: MAX_ENTRIES });
         }
         let fork = other_ending.map(|other| turning_points::fork(session.world(), other.world(), from)).transpose()?;
-        let mut reader = Reader::default();
-        let snapshots = reader.read(session, &turning_points::between(session, from, fork));
+        let moments = turning_points::between(session, from, fork);
+        let Reader { snapshots, values, .. } = Reader::read(session, moments, Default::default())?;
         let kept = selection::choose(&snapshots, fork);
         let mut panels = Vec::new();
         let mut start = 0;
@@ -100,7 +100,7 @@ impl Storyboard {
             start = end;
         }
         if let Some((other, fork)) = other_ending.zip(fork) {
-            let ending = reader.read(other, &turning_points::between(other, fork, None));
+            let ending = Reader::read(other, turning_points::between(other, fork, None), values)?.snapshots;
             let follows = panels.iter().position(|panel| panel.snapshot.world.events() == fork);
             let changes = change::along(&ending, true, other.world());
             panels.extend(ending.into_iter().last().map(|snapshot| Panel { snapshot, changes, follows }));

@@ -4,12 +4,13 @@
 //! for a term, ballot or view.
 
 use super::MAX_ENTRIES;
-use crate::figure::shown_stall;
+use crate::figure::{FigureError, shown_stall};
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_simulation::account::open_outage;
 use consensus_simulation::diagnosis::diagnose;
 use consensus_simulation::diagnosis::stall::{Stall, StallWatch};
+use consensus_simulation::simulation::budget::{self, Work};
 use consensus_simulation::simulation::{FIRST_ONE_SHOT, World};
 use consensus_simulation::sorting::CompactSort;
 use consensus_views::colour::{self, Label, Names};
@@ -186,25 +187,79 @@ impl Snapshot {
     }
 }
 
-/// Takes snapshots, and gives each FloodSet value the same index in all of them.
-#[derive(Default)]
+/// Takes the snapshots of a run in small steps, and gives each FloodSet value the same index in all of them.
+#[derive(Clone)]
 pub(super) struct Reader {
-    values: IndexSet<Rc<str>>,
+    session: Session,
+    past: Rc<Past>,
+    /// The moments to take, as event counts.
+    moments: Vec<u32>,
+    pub snapshots: Vec<Snapshot>,
+    /// The world of the next snapshot, while the experiments on its stall are under way.
+    examined: Option<World>,
+    pub values: IndexSet<Rc<str>>,
     previous_rows: Vec<Row>,
     stall_watch: StallWatch,
 }
 
-impl Reader {
-    /// Returns a snapshot for each of `moments`, which are event counts.
-    pub(super) fn read(&mut self, session: &Session, moments: &[u32]) -> Vec<Snapshot> {
-        let mut past = Past::default();
-        past.follow(session);
-        self.previous_rows.clear();
-        self.stall_watch = StallWatch::default();
-        moments.iter().map(|events| self.snapshot(session.at(*events), &past, Some(events) == moments.last())).collect()
+impl Work for Reader {
+    fn step(&mut self) -> bool {
+        if let Some(world) = self.examined.take() {
+            self.stall_watch.advance(&world, &|| false);
+            if self.stall_watch.is_busy() {
+                self.examined = Some(world);
+            } else {
+                let stall = shown_stall(&world, &mut self.stall_watch);
+                self.take_snapshot(world, stall);
+            }
+            return true;
+        }
+        let Some(events) = self.moments.get(self.snapshots.len()) else { return false };
+        let world = self.session.at(*events);
+        // The experiments are too slow for every candidate, and most candidates clearly make progress.
+        let may_stall = Some(events) == self.moments.last()
+            || open_outage(&world, world.now()).is_some()
+            || diagnose(&world).is_some_and(|found| found.stuck);
+        if may_stall {
+            self.examined = Some(world)
+        } else {
+            self.take_snapshot(world, None)
+        }
+        true
     }
 
-    fn snapshot(&mut self, world: World, past: &Past, is_last: bool) -> Snapshot {
+    fn events(&self) -> u32 {
+        self.snapshots.last().map_or(0, |snapshot| snapshot.world.events())
+    }
+
+    fn total_events(&self) -> Option<u32> {
+        self.moments.last().copied()
+    }
+}
+
+impl Reader {
+    /// Takes a snapshot at each of `moments`. `values` are the FloodSet values that already have an index.
+    pub(super) fn read(session: &Session, moments: Vec<u32>, values: IndexSet<Rc<str>>) -> Result<Reader, FigureError> {
+        let mut past = Past::default();
+        past.follow(session);
+        let reader = Reader {
+            session: session.clone(),
+            past: Rc::new(past),
+            moments,
+            snapshots: Vec::new(),
+            examined: None,
+            values,
+            previous_rows: Vec::new(),
+            stall_watch: StallWatch::default(),
+        };
+        let is_same = |one: &Reader, other: &Reader| {
+            one.moments == other.moments && one.session.world().trace().hash() == other.session.world().trace().hash()
+        };
+        budget::finish(reader, is_same).map_err(|_| FigureError::Interrupted)
+    }
+
+    fn take_snapshot(&mut self, world: World, stall: Option<Stall>) {
+        let past = &self.past.clone();
         let perspective = Perspective::everything(&world);
         let cluster = Cluster::of(&perspective, world.now());
         let picture = Picture::of(&perspective, &cluster, past, 2 * MAX_ENTRIES);
@@ -216,11 +271,7 @@ impl Reader {
             Picture::Knowledge(knowledge) => self.read_floodset(&mut rows, knowledge, &cluster),
             Picture::Votes(votes) => read_estimates(&mut rows, votes),
         }
-        // The experiments are too slow for every candidate, and most candidates clearly make progress.
-        let may_stall =
-            is_last || open_outage(&world, world.now()).is_some() || diagnose(&world).is_some_and(|found| found.stuck);
-        let stall = if may_stall { shown_stall(&world, &mut self.stall_watch) } else { None };
-        Snapshot { cluster, picture, rows, stall, world }
+        self.snapshots.push(Snapshot { cluster, picture, rows, stall, world });
     }
 
     fn read_floodset(&mut self, rows: &mut [Row], knowledge: &Knowledge, cluster: &Cluster) {

@@ -11,6 +11,9 @@ use std::collections::BTreeSet;
 
 /// If there are more candidates than this, they are sampled evenly. The captions still report every fault.
 const MAX_CANDIDATES: usize = 48;
+/// A run of more than [`LONG_RUN_EVENTS`] gets fewer, because each holds a state of the run.
+const MAX_CANDIDATES_OF_LONG_RUN: usize = 12;
+const LONG_RUN_EVENTS: u32 = 100_000;
 
 /// Returns whether a fault directly affects nodes or messages.
 pub(crate) fn is_shown(fault: &Event) -> bool {
@@ -21,11 +24,8 @@ pub(crate) fn is_shown(fault: &Event) -> bool {
 /// does not count as a second delay.
 pub(crate) fn message_faults(world: &World) -> Vec<(u32, Event)> {
     let mut delayed_ids = BTreeSet::new();
-    let is_fault = |(_, event): &(u32, Event)| match event.kind {
-        EventKind::Delay => delayed_ids.insert(event.data),
-        kind => matches!(kind, EventKind::Drop | EventKind::Duplicate),
-    };
-    (0..).zip(world.trace().events.iter().copied()).filter(is_fault).collect()
+    let is_fault = |(_, event): &(u32, Event)| event.kind != EventKind::Delay || delayed_ids.insert(event.data);
+    world.account().message_faults().filter(is_fault).collect()
 }
 
 /// Returns the candidate moments from `from` to the cursor in ascending order, including both ends and `fork`.
@@ -42,7 +42,8 @@ pub(super) fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u3
     }
 
     let moments: Vec<u32> = moments.into_iter().filter(|moment| (from..world.events()).contains(moment)).collect();
-    let stride = moments.len().div_ceil(MAX_CANDIDATES).max(1);
+    let max_candidates = if world.events() > LONG_RUN_EVENTS { MAX_CANDIDATES_OF_LONG_RUN } else { MAX_CANDIDATES };
+    let stride = moments.len().div_ceil(max_candidates).max(1);
     let sampled = moments.into_iter().step_by(stride);
     let all: BTreeSet<u32> = sampled.chain([from, world.events()]).chain(violation(world)).chain(fork).collect();
     all.into_iter().filter(|moment| *moment >= from).collect()
@@ -89,9 +90,12 @@ struct Equivocation {
 /// Returns the moment before the first node turns Byzantine, and the moment at which the first equivocation has reached
 /// the most honest nodes.
 fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
+    if session.world().byzantine_nodes().is_empty() {
+        return Vec::new();
+    }
     let mut world = session.at(from);
     while world.byzantine_nodes().is_empty() {
-        if session.world().byzantine_nodes().is_empty() || !world.step() {
+        if !world.step() {
             return Vec::new();
         }
     }

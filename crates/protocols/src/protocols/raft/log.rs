@@ -113,8 +113,11 @@ impl Log {
     }
 
     /// Replaces all entries from `first` on by `entries`.
+    #[inline]
     pub fn replace_from(&mut self, first: Index, entries: &[Entry]) {
-        self.truncate(first);
+        if first <= self.last {
+            self.truncate(first);
+        }
         debug_assert_eq!(self.last + 1, first, "a log has no gap");
         for entry in entries {
             self.push(*entry);
@@ -122,12 +125,14 @@ impl Log {
     }
 
     /// Returns up to `max` entries from `from` on.
+    #[inline]
     pub fn slice(&self, from: Index, max: u32) -> Entries {
         if from <= self.base || from > self.last {
             return Entries::None;
         }
         let count = (self.last - from + 1).min(max);
-        Entries::collect((from..from + count).map(|i| *self.get(i).expect("an entry inside the log")))
+        let entry = |index| *self.get(index).expect("an entry inside the log");
+        if count == 1 { Entries::One(entry(from)) } else { Entries::collect((from..from + count).map(entry)) }
     }
 
     /// Replaces the entries that `snapshot` includes. Later entries stay. `term` and `members` are those at its

@@ -143,6 +143,7 @@ impl Raft {
 
     /// Handles the term of a response, and records its sender for the quorum check. Returns whether to process the
     /// response, which requires that this node is still the leader of that term.
+    #[inline]
     pub(super) fn accept_response(
         &mut self,
         config: &Config,

@@ -31,6 +31,8 @@ const FAILOVER_TIMEOUTS: u64 = 2;
 const FAILOVER_STEPS: u64 = 10;
 /// A longer wait is explained even if the settings make it ordinary, µs.
 const MAX_UNEXPLAINED_US: u64 = 3_000_000;
+/// A run that has had more messages in flight gets no experiments.
+const MAX_TESTED_MESSAGES: usize = crate::scenario::bounds::MESSAGES_IN_FLIGHT / 2;
 
 /// What becomes of a run if nothing changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -140,7 +142,8 @@ pub fn is_stalled(world: &World) -> bool {
 }
 
 /// Returns whether experiments can say anything about a run. A user's program is too slow for them, a broadcast has no
-/// common progress, and the synchronous rounds of a single decision always end on time.
+/// common progress, and the synchronous rounds of a single decision always end on time. Copies of a run with very many
+/// messages take too long to make.
 fn is_testable(world: &World) -> bool {
     let protocol = world.scenario().protocol;
     let has_work = match protocol.problem {
@@ -151,7 +154,8 @@ fn is_testable(world: &World) -> bool {
         Problem::Broadcast => false,
     };
     let runs_by_itself = !world.network().manual() && protocol.source().is_none();
-    has_work && runs_by_itself && !is_starting(world) && world.monitor().violated().is_none()
+    let is_small = world.peak_in_flight() <= MAX_TESTED_MESSAGES;
+    has_work && runs_by_itself && is_small && !is_starting(world) && world.monitor().violated().is_none()
 }
 
 /// Returns the reason why progress is impossible. A broadcast needs its nodes even if no message is pending yet.

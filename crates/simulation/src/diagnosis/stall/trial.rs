@@ -128,6 +128,9 @@ impl Trial {
             }
             silent_events += 1;
             let limit_us = if silent_events > SILENT_EVENTS { horizon_us / MIN_SILENT_PARTS } else { horizon_us };
+            if self.world.reached_limit().is_some() {
+                return TrialEnd::OutOfEvents;
+            }
             if !has_stepped || self.world.now() - silent_since > limit_us {
                 return TrialEnd::Silent;
             }

@@ -6,6 +6,7 @@ use crate::account::Change;
 use crate::diagnosis::unavailable_nodes;
 use crate::scenario::{Intervention, bounds};
 use crate::simulation::World;
+use crate::simulation::budget::{self, Work};
 use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
@@ -102,10 +103,43 @@ impl StallWatch {
     /// Works like [`Stall::of`]. While the watch is busy, returns only what is known so far.
     pub fn stall(&mut self, world: &World) -> Option<Stall> {
         if !self.is_busy() {
-            self.advance(world, &|| true);
+            self.finish(world);
         }
         let known = self.known.as_ref().filter(|(origin, _)| origin.leads_to(world));
         Stall::explain(world, known.map(|(_, finding)| &**finding))
+    }
+
+    /// Does all the experiments that `world` needs, unless the [budget] interrupts them.
+    fn finish(&mut self, world: &World) {
+        if let Some(prepared) = budget::find(|work: &Experiments| work.is_done_for(world).then(|| work.watch.clone())) {
+            *self = prepared;
+        }
+        let earlier = self.clone();
+        self.advance(world, &|| budget::allows(|| Experiments { watch: earlier.clone(), world: world.clone() }));
+    }
+}
+
+/// The experiments on one moment of a run, after their budget has interrupted them.
+struct Experiments {
+    watch: StallWatch,
+    world: World,
+}
+
+impl Experiments {
+    fn is_done_for(&self, world: &World) -> bool {
+        let moment = |world: &World| (world.events(), world.now(), world.trace().hash());
+        moment(&self.world) == moment(world) && self.world.scenario() == world.scenario() && !self.watch.is_busy()
+    }
+}
+
+impl Work for Experiments {
+    fn step(&mut self) -> bool {
+        self.watch.advance(&self.world, &|| false);
+        self.watch.is_busy()
+    }
+
+    fn events(&self) -> u32 {
+        self.world.events()
     }
 }
 

@@ -215,8 +215,8 @@ impl Logs {
         }
         let last = log.id?;
         let newest = self.tree.ancestor_at(last, position);
-        for id in self.tree.entries_after(newest, committed_length) {
-            self.committed.push(id);
+        for position in committed_length + 1..=position {
+            self.committed.push(self.tree.ancestor_at(newest, position));
         }
 
         // A commit by a node in an older epoch extends the latest mark, which keeps the marks sorted.

@@ -25,6 +25,7 @@ enum Duplicates {
 }
 
 impl World {
+    #[inline(always)]
     pub(super) fn execute(&mut self, node: NodeId, effect: &Effect, event: u32) {
         match *effect {
             Effect::Send { to, slot, kind } => self.send(node, to, slot, kind, event),
@@ -56,6 +57,7 @@ impl World {
         }
     }
 
+    #[inline(always)]
     fn persist(&mut self, node: NodeId, event: u32) {
         if self.disks.are_instant() {
             return self.make_durable(node, event);
@@ -65,6 +67,7 @@ impl World {
     }
 
     /// Completes the oldest pending write of `node`, which was requested in `handler_event`.
+    #[inline(always)]
     fn make_durable(&mut self, node: NodeId, handler_event: u32) {
         self.cluster.written(node);
         self.count_acceptances(node);
@@ -123,44 +126,54 @@ impl World {
         self.nodes[node].disk.outbox = outbox;
     }
 
+    #[inline(always)]
     fn send(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, handler_event: u32) {
         self.traffic.counts_mut(kind).sent += 1;
         if self.notes.is_active() {
-            self.notes.sent_contents.push((self.traffic.next_id(), self.cluster.message_contents(from, slot)));
-            let details = SendDetails {
-                handler: handler_event,
-                fields: self.message_data(slot),
-                twin: self.cluster.message_twin(slot),
-            };
-            self.notes.sent.push(details);
+            self.note_send(from, slot, handler_event);
         }
         match self.network.draw_transmission(self.now, from, to) {
-            Transmission::Lost => {
-                let blocked = self.network.blocked(from, to);
-                self.record_message(from, to, slot, kind, MessageStatus::LostAtOnce);
-                self.cluster.discard(slot);
-                self.traffic.counts_mut(kind).dropped += 1;
-                if blocked {
-                    self.note_loss_on_blocked_link();
-                } else if self.network.in_order() {
-                    self.note_unreliable_links("network.loss");
-                    self.break_connection(from, to);
-                }
-            }
+            Transmission::Lost => self.lose_at_once(from, to, slot, kind),
             Transmission::Arrives(drawn) => {
                 let arrival = self.network.enqueue(from, to, drawn);
                 self.put_in_flight(from, to, slot, kind, arrival);
                 self.apply_message_rules(slot);
             }
-            Transmission::Twice(drawn, copy_drawn) => {
-                let arrivals = [drawn, copy_drawn].map(|drawn| self.network.enqueue(from, to, drawn));
-                let copy_slot = self.cluster.duplicate(slot);
-                for (slot, arrival) in [slot, copy_slot].into_iter().zip(arrivals) {
-                    self.put_in_flight(from, to, slot, kind, arrival);
-                    self.apply_message_rules(slot);
-                }
-            }
+            Transmission::Twice(drawn, copy_drawn) => self.send_twice(from, to, slot, kind, [drawn, copy_drawn]),
         }
+    }
+
+    #[inline(never)]
+    fn lose_at_once(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8) {
+        let blocked = self.network.blocked(from, to);
+        self.record_message(from, to, slot, kind, MessageStatus::LostAtOnce);
+        self.cluster.discard(slot);
+        self.traffic.counts_mut(kind).dropped += 1;
+        if blocked {
+            self.note_loss_on_blocked_link();
+        } else if self.network.in_order() {
+            self.note_unreliable_links("network.loss");
+            self.break_connection(from, to);
+        }
+    }
+
+    /// Sends a message and the network's copy of it, which are due at the `drawn` times.
+    #[cold]
+    fn send_twice(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, drawn: [u64; 2]) {
+        let arrivals = drawn.map(|drawn| self.network.enqueue(from, to, drawn));
+        let copy_slot = self.cluster.duplicate(slot);
+        for (slot, arrival) in [slot, copy_slot].into_iter().zip(arrivals) {
+            self.put_in_flight(from, to, slot, kind, arrival);
+            self.apply_message_rules(slot);
+        }
+    }
+
+    /// Keeps the details of a message for the tracer.
+    #[cold]
+    fn note_send(&mut self, from: NodeId, slot: u32, handler_event: u32) {
+        self.notes.sent_contents.push((self.traffic.next_id(), self.cluster.message_contents(from, slot)));
+        let fields = self.message_data(slot);
+        self.notes.sent.push(SendDetails { handler: handler_event, fields, twin: self.cluster.message_twin(slot) });
     }
 
     /// Adds a message to the trace and returns its id.
@@ -178,7 +191,7 @@ impl World {
     }
 
     /// Records and sends a message. Under a manual scheduler it is held until it is delivered.
-    #[inline]
+    #[inline(always)]
     pub(super) fn put_in_flight(&mut self, from: NodeId, to: NodeId, slot: u32, kind: u8, arrival: Arrival) {
         let at = arrival.at;
         let id = self.record_message(from, to, slot, kind, MessageStatus::InFlight);
@@ -194,6 +207,7 @@ impl World {
     }
 
     /// Delivers the message in `slot`, or loses it if its receiver is down or unreachable.
+    #[inline(always)]
     pub(super) fn arrive(&mut self, slot: u32) {
         let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
         if !self.nodes[to].up || self.network.blocked(from, to) {
@@ -206,7 +220,7 @@ impl World {
         }
         self.check_delay(slot);
         self.measure_arrival(slot);
-        self.traffic[slot].live = false;
+        self.traffic.remove(slot);
         if self.network.record_arrival(from, to, id) {
             self.break_assumption(Assumption::FifoLinks, "a message that overtook another");
         }
@@ -221,7 +235,7 @@ impl World {
     /// Discards the message in `slot`, and records the loss as an event of `event_kind`.
     pub(super) fn lose(&mut self, slot: u32, event_kind: EventKind) {
         let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
-        self.traffic[slot].live = false;
+        self.traffic.remove(slot);
         self.cluster.discard(slot);
         self.traffic.counts_mut(kind).dropped += 1;
         let event = self.record_event(event_kind, to, from, kind, id, sent);
@@ -241,6 +255,7 @@ impl World {
     }
 
     /// Returns the violated assumption and the missed deadline, in µs, if a message has already taken too long.
+    #[inline(always)]
     pub(crate) fn overdue(&self, flight: &InFlight) -> Option<(Assumption, u64)> {
         let config = self.network.config();
         let (assumption, start) = match config.model {
@@ -253,14 +268,20 @@ impl World {
     }
 
     /// Records a broken assumption if the message took longer than the model allows.
+    #[inline(always)]
     pub(super) fn check_delay(&mut self, slot: u32) {
-        let flight = self.traffic[slot];
-        if let Some((assumption, _)) = self.overdue(&flight) {
-            let reached_at = self.reached_at(&flight);
-            self.break_assumption(assumption, "a message that took longer than Δ");
-            self.disturbances.restart_deadline(self.now);
-            self.note_late(&flight, reached_at);
+        if let Some((assumption, _)) = self.overdue(&self.traffic[slot]) {
+            self.record_late_arrival(slot, assumption);
         }
+    }
+
+    #[cold]
+    fn record_late_arrival(&mut self, slot: u32, assumption: Assumption) {
+        let flight = self.traffic[slot];
+        let reached_at = self.reached_at(&flight);
+        self.break_assumption(assumption, "a message that took longer than Δ");
+        self.disturbances.restart_deadline(self.now);
+        self.note_late(&flight, reached_at);
     }
 
     fn deliver(&mut self, node: NodeId, position: u64, command: Command, duplicates: Duplicates) {

@@ -4,7 +4,7 @@
 use super::{Judge, World};
 use crate::scenario::{Condition, Verb};
 use crate::simulation::step_failure::{StepError, StepFailure};
-use crate::simulation::types::EndReason;
+use crate::simulation::types::{EndReason, Limit};
 use consensus_protocols::protocol::{NodeId, SettingsError};
 
 impl World {
@@ -81,7 +81,9 @@ impl World {
             return ended;
         };
         let why = match ended {
-            EndReason::Events => " at its limit of events",
+            EndReason::Limit(Limit::Events(_)) => " at its limit of events",
+            EndReason::Limit(Limit::MessagesInFlight) => " at its limit of messages in flight",
+            EndReason::Limit(Limit::Memory) => " at its limit of memory",
             EndReason::Quiescent | EndReason::Idle => " because nothing more could happen",
             _ => "",
         };

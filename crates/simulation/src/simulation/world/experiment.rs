@@ -33,6 +33,7 @@ impl World {
         copy.interventions = Interventions::completed(Arc::default());
         copy.options = Options { trace: false, properties: false };
         copy.ended = None;
+        copy.is_out_of_memory = false;
         // The run may have used up the engine's limit on events.
         copy.events = self.scenario.nodes.into();
         copy.byzantine.cancel_if_pending();
@@ -141,7 +142,7 @@ impl World {
         self.measurements.take().unwrap_or_default()
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn measure_arrival(&mut self, slot: u32) {
         let Some(measurements) = &mut self.measurements else { return };
         let flight = &self.traffic[slot];

@@ -41,8 +41,7 @@ impl World {
         let inbox = std::mem::take(&mut self.nodes[node].inbox);
         for entry in inbox {
             if let Due::Arrival { slot } = entry.due
-                && self.traffic[slot].seq == entry.seq
-                && self.traffic[slot].live
+                && self.traffic.arrives_with(slot, entry.seq)
             {
                 self.script.follow_ups.push_back(FollowUp::Lose { id: self.traffic[slot].id, slot });
             }

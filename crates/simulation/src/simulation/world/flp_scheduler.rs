@@ -2,7 +2,6 @@
 //! model checker's crate, because it searches future states.
 
 use super::World;
-use crate::simulation::types::EndReason;
 use consensus_protocols::protocol::NodeId;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -75,7 +74,7 @@ impl World {
                 }
             }
             let Some(plan) = adversary.try_plan(self) else {
-                self.end(EndReason::Events);
+                self.interrupt();
                 return true;
             };
             self.scheduler.plan = plan.into();

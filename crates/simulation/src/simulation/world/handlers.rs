@@ -61,6 +61,7 @@ impl World {
             _ => self.nodes[node].clock.local(self.now),
         };
         self.activate_byzantine_nodes();
+        let is_start = matches!(input, Input::Start);
         let chooser = &mut self.choose_random;
         match &mut self.notes.applied {
             None => self.cluster.run(node, input, local_time, chooser, effects),
@@ -70,7 +71,7 @@ impl World {
             }
         }
         // A Byzantine node runs two copies of the protocol (twins), but starting it creates only one.
-        if matches!(input, Input::Start) && self.byzantine.contains(node) {
+        if is_start && self.byzantine.contains(node) {
             self.cluster.turn_byzantine(node);
         }
     }

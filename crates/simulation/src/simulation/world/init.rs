@@ -43,6 +43,7 @@ impl World {
             events: 0,
             queue: Default::default(),
             ended: None,
+            is_out_of_memory: false,
             cluster,
             nodes: Nodes::new(&scenario),
             disks: Disks::new(&scenario),

@@ -158,7 +158,7 @@ impl World {
         // A slowdown that leaves some messages on time counts from the first one that is late.
         let tolerated = if self.lapses.is_open() { 0 } else { config.delta_us.saturating_sub(config.min_us) };
         let is_slow = |from| nodes().any(|to| from != to && self.network.slowness(from, to) > tolerated);
-        if nodes().any(is_slow) {
+        if self.network.has_slowdown && nodes().any(is_slow) {
             return Some(LapseCause::Slowdown);
         }
         let drifts = |node: &NodeId| self.nodes[*node].clock.ppm().unsigned_abs() > config.drift_ppm;

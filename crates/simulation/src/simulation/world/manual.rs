@@ -38,7 +38,7 @@ impl World {
     /// Returns the unanswered retries between the last step and the end of a manual run, if it has ended with enough of
     /// them.
     pub(crate) fn final_retries(&self) -> Option<Retries> {
-        let is_over = self.ended.is_some() || self.at_event_limit();
+        let is_over = self.ended.is_some() || self.reached_limit().is_some();
         if !is_over {
             return None;
         }

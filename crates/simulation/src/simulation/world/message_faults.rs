@@ -22,7 +22,7 @@ impl World {
         count: Count,
         fault: MessageFault,
     ) -> Result<(), VerbError> {
-        let messages = self.traffic.oldest_matching(pattern, count);
+        let messages = self.traffic.oldest_matching(pattern, count, self.network.config.scheduler);
         let manual = self.network.manual();
         let skipped = self.traffic.all_matching(pattern).take(pattern.skip as usize).count() as u32;
         if manual && messages.is_empty() {
@@ -49,6 +49,7 @@ impl World {
     }
 
     /// Applies the pending `drop`, `duplicate` and `delay` rules to a message that was just sent.
+    #[inline(always)]
     pub(super) fn apply_message_rules(&mut self, slot: u32) {
         if !self.script.rules.is_empty() && !self.is_suspended() {
             self.script.apply_rules(slot, &self.traffic[slot]);

@@ -8,7 +8,7 @@ use crate::simulation::application::{Application, FIRST_ONE_SHOT};
 use crate::simulation::clients::Clients;
 use crate::simulation::network::{InFlight, Network};
 use crate::simulation::trace::Trace;
-use crate::simulation::types::{EndReason, LeadershipInterval, MessageCounts};
+use crate::simulation::types::{EndReason, LeadershipInterval, MessageCounts, Options};
 use crate::simulation::values::{Values, letters};
 use consensus_protocols::erased::cluster::Cluster;
 use consensus_protocols::erased::program::ProgramFailure;
@@ -188,6 +188,11 @@ impl World {
         &*self.cluster
     }
 
+    /// Returns what the run records.
+    pub fn options(&self) -> Options {
+        self.options
+    }
+
     /// Returns the events and messages recorded so far.
     pub fn trace(&self) -> &Trace {
         &self.trace
@@ -272,6 +277,11 @@ impl World {
     /// Returns whether `node` is paused.
     pub fn paused(&self, node: NodeId) -> bool {
         self.nodes[node].paused
+    }
+
+    /// Returns the most messages that have been in flight, or have waited for a disk, at the same time.
+    pub(crate) fn peak_in_flight(&self) -> usize {
+        self.traffic.slots()
     }
 
     /// Returns the messages in flight with their slots, in no particular order.

@@ -210,6 +210,7 @@ impl World {
     }
 
     /// Sends `reply` from `node` to the client of `command`, if that client is waiting for it and is reachable.
+    #[inline(always)]
     pub(super) fn answer(&mut self, node: NodeId, command: Command, reply: Reply) {
         let id = command.client.0;
         if self.clients.problem == Problem::Consensus {

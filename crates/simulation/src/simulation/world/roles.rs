@@ -24,10 +24,10 @@ impl World {
         });
         let led_epoch = |node: &NodeId| self.nodes.led_epoch(*node);
         match name {
-            LEADER => candidates
-                .filter(|node| led_epoch(node).is_some())
-                .max_by_key(led_epoch)
-                .ok_or(RoleError::NoLeader(state)),
+            LEADER => {
+                let leaders = candidates.filter_map(|node| Some((led_epoch(&node)?, node)));
+                leaders.max().map(|(_, node)| node).ok_or(RoleError::NoLeader(state))
+            }
             FOLLOWER => candidates.find(|node| led_epoch(node).is_none()).ok_or(RoleError::NoFollower(state)),
             id => Ok(id),
         }

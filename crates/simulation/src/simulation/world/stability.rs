@@ -9,6 +9,7 @@
 use super::World;
 use crate::scenario::{Lateness, Model, Step, Verb};
 use crate::simulation::network::InFlight;
+use crate::simulation::queue::Due;
 use crate::simulation::trace::{EventKind, MessageStatus};
 use crate::simulation::types::Period;
 use consensus_protocols::protocol::NodeId;
@@ -111,6 +112,13 @@ impl World {
             let at = self.network.enforce_fifo(flight.from, flight.to, at);
             self.schedule_arrival(slot, at);
         }
+
+        // Each message has left a cancelled entry in the queue.
+        let traffic = &self.traffic;
+        self.queue.prune(2 * traffic.slots(), |entry| match entry.due {
+            Due::Arrival { slot } => traffic.arrives_with(slot, entry.seq),
+            _ => true,
+        });
     }
 
     /// Draws an arrival time within the usual delay from now, but no later than the message is already due.

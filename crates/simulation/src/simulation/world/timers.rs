@@ -106,6 +106,7 @@ impl World {
     }
 
     /// Adds an entry for the timer to the queue, unless an earlier one is there.
+    #[inline(always)]
     pub(super) fn enqueue_timer(&mut self, node: NodeId, timer: u8) {
         if self.network.manual() {
             return;

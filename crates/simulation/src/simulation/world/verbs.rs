@@ -153,10 +153,15 @@ impl World {
         if self.network.manual() {
             return;
         }
-        let verb = action.as_verb(self);
-        let resolved = verb.as_ref().and_then(|verb| self.resolve_roles(verb).ok()).filter(|verb| self.applies(verb));
+        let action = match action {
+            Action::Step(_) => action,
+            _ => action.as_verb(self).map_or(action, Action::Step),
+        };
+        let resolved = match &action {
+            Action::Step(verb) => self.resolve_roles(verb).ok().filter(|verb| self.applies(verb)),
+            _ => None,
+        };
         let leader = self.acting_leader();
-        let action = verb.map_or(action, Action::Step);
         self.script.attempts.push(Attempt { at_us: self.now, action, origin, resolved, leader });
     }
 
@@ -176,7 +181,8 @@ impl World {
         self.check_network_allows(verb)?;
         let verb = self.resolve_roles(verb)?;
         let changes_simulation = verb.changes_simulation();
-        if !verb.is_proposal() && !changes_simulation {
+        let is_fault_or_repair = !verb.is_proposal() && !changes_simulation;
+        if is_fault_or_repair {
             self.disturbances.changed_at = self.now;
         }
         match verb {
@@ -229,7 +235,7 @@ impl World {
             Verb::StartAdversary => self.start_adversary(),
             Verb::StopAdversary => self.stop_adversary(),
             Verb::Deliver { pattern, count } => {
-                let messages = self.traffic.oldest_matching(pattern, count);
+                let messages = self.traffic.oldest_matching(pattern, count, self.network.config.scheduler);
                 if messages.is_empty() {
                     return Err(self.no_match_error("deliver", pattern));
                 }
@@ -244,7 +250,7 @@ impl World {
             Verb::Suspend => self.suspend(),
             Verb::HandBack => self.hand_back(),
         }
-        if !changes_simulation {
+        if is_fault_or_repair {
             self.update_lapse();
         }
         Ok(())

@@ -41,7 +41,7 @@ fn assert_replays(finding: &Finding) {
     let mut session = Session::try_new(recording.scenario).expect("a run");
     session.run();
     let world = session.world();
-    assert_eq!(world.ended(), Some(&EndReason::Events), "{context}");
+    assert_eq!(world.ended().map(EndReason::word), Some("events"), "{context}");
     let taken = world.trace().events.iter().filter(|event| match event.kind {
         EventKind::Arrive => event.node != event.peer,
         kind => matches!(kind, EventKind::Fire | EventKind::Ask | EventKind::Crash),

@@ -1,0 +1,89 @@
+//! Limits the time that an operation spends on simulating, so that a page can do that work in small steps instead.
+//!
+//! [`with_budget`] interrupts the operation when its time is up, and returns the [`Work`] that it still needs. Once that
+//! is done, the operation is repeated, and [finds](find) the result.
+
+use std::any::Any;
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+/// A simulation that an interrupted operation needs.
+pub trait Work: Any {
+    /// Does a small part of the work. Returns false if none is left.
+    fn step(&mut self) -> bool;
+
+    /// Returns the number of events that the run has reached.
+    fn events(&self) -> u32;
+
+    /// Returns the number of events that the run has to reach, if that is known.
+    fn total_events(&self) -> Option<u32> {
+        None
+    }
+
+    /// Returns whether only a repetition of the operation can show that enough work has been done.
+    fn is_open_ended(&self) -> bool {
+        false
+    }
+}
+
+/// Work that was denied. Its result can be found for as long as this handle exists.
+pub type Denied = Rc<RefCell<dyn Work>>;
+
+/// The state of a call to [`with_budget`].
+struct Budget {
+    has_time: Box<dyn Fn() -> bool>,
+    denied: Option<Denied>,
+}
+
+thread_local! {
+    static BUDGET: RefCell<Option<Budget>> = const { RefCell::new(None) };
+    static DENIED: RefCell<Vec<Weak<RefCell<dyn Work>>>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Calls `operation`, and allows it long simulations only while `has_time` returns true.
+///
+/// After that, each one ends early, so the results of `operation` must be discarded. Returns the first work that was
+/// denied, or `None` if the operation was not interrupted.
+pub fn with_budget(has_time: impl Fn() -> bool + 'static, operation: impl FnOnce()) -> Option<Denied> {
+    let outer = BUDGET.replace(Some(Budget { has_time: Box::new(has_time), denied: None }));
+    operation();
+    BUDGET.replace(outer)?.denied
+}
+
+/// Returns whether there is time to continue. If this is the first denial, `remaining` returns the work that is left.
+pub fn allows<W: Work>(remaining: impl FnOnce() -> W) -> bool {
+    BUDGET.with_borrow_mut(|budget| {
+        let Some(budget) = budget else { return true };
+        if budget.denied.is_none() && !(budget.has_time)() {
+            let work: Denied = Rc::new(RefCell::new(remaining()));
+            DENIED.with_borrow_mut(|denied| {
+                denied.retain(|work| work.strong_count() > 0);
+                denied.push(Rc::downgrade(&work));
+            });
+            budget.denied = Some(work);
+        }
+        budget.denied.is_none()
+    })
+}
+
+/// Does all of `work`, or continues denied work that `is_same`. Returns it as an error if it is interrupted.
+pub fn finish<W: Work + Clone>(work: W, is_same: impl Fn(&W, &W) -> bool) -> Result<W, Box<W>> {
+    let mut work = find(|denied: &W| is_same(denied, &work).then(|| denied.clone())).unwrap_or(work);
+    while work.step() {
+        if !allows(|| work.clone()) {
+            return Err(Box::new(work));
+        }
+    }
+    Ok(work)
+}
+
+/// Returns the first result that `result_of` reads from denied work of type `W`.
+pub(crate) fn find<W: Work, T>(result_of: impl Fn(&W) -> Option<T>) -> Option<T> {
+    DENIED.with_borrow(|denied| {
+        denied.iter().filter_map(Weak::upgrade).find_map(|work| {
+            // Work that is taking a step cannot be borrowed, and does not need its own result.
+            let work = work.try_borrow().ok()?;
+            result_of((&*work as &dyn Any).downcast_ref()?)
+        })
+    })
+}

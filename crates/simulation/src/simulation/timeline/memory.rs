@@ -1,0 +1,41 @@
+//! Keeps the WebAssembly program within its [limit on memory](bounds::MEMORY_MB), whichever part of a run grows.
+//!
+//! WebAssembly's memory never shrinks, and grows only when the allocator has no free space left. If it grows during an
+//! event, its size is therefore about the size of everything that the program holds.
+
+use crate::scenario::bounds;
+
+/// A shorter run is never ended, because something else must have filled the memory.
+const MIN_EVENTS: u32 = 20_000;
+
+/// What a run has to do after the memory has grown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Saving {
+    /// Keep at most this many checkpoints. Seeking takes longer.
+    Checkpoints(usize),
+    /// End the run.
+    End,
+}
+
+impl Saving {
+    /// Returns the saving for a run of `events` events, if a memory of `megabytes` calls for one.
+    pub(super) fn at(megabytes: usize, events: u32) -> Option<Saving> {
+        // The last tenth is left for drawing the run.
+        match 100 * megabytes / bounds::MEMORY_MB {
+            _ if events < MIN_EVENTS => None,
+            ..60 => None,
+            60..75 => Some(Saving::Checkpoints(24)),
+            75..90 => Some(Saving::Checkpoints(6)),
+            90.. => Some(Saving::End),
+        }
+    }
+}
+
+/// Returns the size of the program's memory, in MB, or 0 outside WebAssembly.
+#[inline]
+pub(super) fn megabytes() -> usize {
+    cfg_select! {
+        target_arch = "wasm32" => { core::arch::wasm32::memory_size::<0>() / 16 }
+        _ => { 0 }
+    }
+}
