@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { PART } from "../../../www/scripts/loader/names.mjs";
+import { linkOf, RUNS } from "../features/inputs.mjs";
 import { scenarioFile } from "../lib.mjs";
 
 const WWW = new URL("../../../www/", import.meta.url);
@@ -50,27 +51,20 @@ const waitForLastPart = (address) => async (page) => {
 
 /** Runs in the page: the first things that visitors try. */
 async function firstActions() {
-  await driver.fill("form.command input", () => "");
-  await driver.click("form.command button");
   await driver.play(3000);
-  await driver.fill("form.command input", (field) => field.placeholder);
-  await driver.click("form.command button");
   for (let count = 0; count < 2; count++) {
     await driver.click("#suggestion.intervenes");
     await driver.play(5000);
   }
-  await driver.click("#scrub");
-  await driver.fill("#scrub", (field) => field.max / 2);
   await driver.click("#play[aria-label=Pause]");
   dispatchEvent(new Event("pagehide"));
 }
 
-/** Runs in the page. What follows a first action depends on its moment. */
-async function actAfter({ ms, command }) {
+/** Runs in the page. What follows a crash depends on its moment. */
+async function actAfter(ms) {
   await driver.settle();
   await driver.play(ms);
-  await driver.fill("form.command input", () => command ?? "");
-  await driver.click(command ? "form.command button" : "#suggestion.intervenes");
+  await driver.click("#suggestion.intervenes");
   for (let count = 0; count < 10; count++) {
     await driver.wait(2000);
     // The page writes its address from a timer, and when it unloads.
@@ -97,9 +91,8 @@ async function useOpeningControls() {
     "#next-beat #next-beat #next-beat #next-beat #previous-beat #node-2 #node-0 #actions>.options>:last-child #close-details #network #nodes #nodes",
     "#suggestion.intervenes #node-2 #actions>.options>.opens #node-1 #actions>.options>:first-child .undo #network-step",
     "#whole-text #network #network #next-beat #suggestion.intervenes #start-again",
-    "#algorithm #next-beat",
-    "#properties #suggestion.intervenes",
-    "#events #more dialog>.head>.icon #close-details #history",
+    "#algorithm #next-beat #suggestion.intervenes",
+    "#more dialog>.head>.icon #close-details #history",
     "#history #start-again #network .three>:first-child",
     "#network .three>:last-child #network-step",
     "#network .three>:nth-child(2) #nodes .numbers>:last-child",
@@ -110,8 +103,6 @@ async function useOpeningControls() {
     for (const selector of round.split(" ")) await driver.click(selector).then(() => driver.wait(1000));
     await driver.play(round.includes("#network-step") ? 30_000 : 6000);
   }
-  await driver.fill(".network-panel [type=range]", (dial) => dial.max / 2);
-  await driver.play(6000);
 }
 
 /** Controls of the opening run, each with an element that its click brings up. */
@@ -182,17 +173,23 @@ async function lookAround(page) {
   await page.evaluate(() => driver.all("#app :is(a, button, input, select, [tabindex])").forEach((element) => element.focus()));
   await page.mouse.click(2, 300);
   for (const key of [" ", "Tab", "Escape"]) await page.keyboard.press(key);
-  await page.evaluate(() => driver.click("#protocol").then(() => driver.click(".panel .icon")).then(() => driver.click("#protocol")));
-  await page.keyboard.press("Escape");
   await page.setViewportSize({ width: 800, height: 500 });
   await page.emulateMedia({ colorScheme: "dark" });
-  await page.evaluate(() => driver.fill("#speed", (menu) => menu.options[3].value).then(() => driver.play(1000)));
-  await page.evaluate(firstActions);
+  await page.evaluate(async () => {
+    await driver.fill("form.command input", () => "x=7");
+    await driver.click("#scrub");
+    await driver.play(30_000);
+    await driver.click("#play[aria-label=Pause]");
+    dispatchEvent(new Event("pagehide"));
+  });
 }
 
 /** Reloads the page after a visit, so that it finds its link and its stored state. */
 async function comeBack(page) {
   await lookAround(page);
+  await page.evaluate(() => driver.click("#protocol").then(() => driver.click(".panel .icon")).then(() => driver.click("#protocol")));
+  await page.keyboard.press("Escape");
+  await page.evaluate(firstActions);
   await page.collect();
   await page.reload();
   await settle(page);
@@ -214,10 +211,9 @@ const embed = (sources, commands, then) => async (page) => {
     await settle(frame);
     for (const command of commands) await send(command);
     await frame.evaluate(then);
-    if (!commands.some(({ playground }) => playground === "paper")) continue;
-    // The element renews its figure after a change, and reopens a frame that it has removed.
+    if (![tryEachControl, useMap].includes(then)) continue;
+    // The element reopens a frame that it has removed.
     await frame.evaluate(pressEachKey, "c l End");
-    await send({ playground: "paper" });
     await send({ playground: "open", ...source, place: await page.evaluate(() => window.place) });
   }
 };
@@ -241,6 +237,8 @@ async function tryEachControl() {
     await driver.fill("main select", (menu) => menu.options[tried.size % menu.length].value);
     await driver.press(",");
   }
+  await driver.fill("#scrub", (field) => field.max / 2);
+  await driver.fill("#speed", (menu) => menu.options[menu.length - 3].value);
   await driver.wait(1000);
   await driver.click("#back-to-item, #next-step");
 }
@@ -292,16 +290,11 @@ const BY_PART = {
     { title: "the opening run", act: lookAround },
     { title: "the opening run on a phone", ...PHONE, reducedMotion: "reduce", act: lookAround },
     { title: "the panel after a failure", act: (page) => page.evaluate(() => driver.settle().then(() => dispatchEvent(new ErrorEvent("error", { error: new Error("wasm") })))) },
-    ...[0, 700, 2000, 3300, 8000].flatMap((ms, index) =>
-      [undefined, index % 2 ? "x=7" : "hello"].map((command) => ({
-        title: `${command ? "a command" : "a crash"} after ${ms} ms`,
-        ...(index % 2 ? PHONE : {}),
-        act: (page) => page.evaluate(actAfter, { ms, command }),
-      })),
-    ),
-    ...numbers(20).map((step) => ({ title: `a crash after ${3 * step} events`, ...PHONE, act: (page) => page.evaluate(crashAfter, 3 * step) })),
   ],
   runs: [
+    { title: "the first actions", act: comeBack },
+    ...[0, 700, 2000, 3300, 8000].map((ms, index) => ({ title: `a crash after ${ms} ms`, ...(index % 2 ? PHONE : {}), act: (page) => page.evaluate(actAfter, ms) })),
+    ...numbers(20).map((step) => ({ title: `a crash after ${3 * step} events`, ...PHONE, act: (page) => page.evaluate(crashAfter, 3 * step) })),
     ...[{}, PHONE].map((device) => ({ title: "the controls of the opening run", ...device, act: (page) => page.evaluate(useOpeningControls) })),
     { title: "those controls with reduced motion", reducedMotion: "reduce", act: clickWhilePaused },
     { title: "each fault", act: (page) => page.evaluate(addEachFault) },
@@ -311,6 +304,7 @@ const BY_PART = {
     { title: "each protocol on a phone", ...PHONE, act: tour(PROTOCOLS.map((id) => `?protocol=${id}`), 1000, intervene) },
     { title: "a frame with the menus", address: "?view=embed&protocol=zab&nodes=3&network=asynchronous&node=3", act: comeBack },
     { title: "a plain frame", address: "?view=embed&scenario=raft-election", act: comeBack },
+    { title: "a link to a long run", address: linkOf(RUNS.steady, 1), act: (page) => page.locator("#node-6").waitFor().then(() => settle(page)) },
     { title: "a link", address: "?scenario=zab-epochs", act: comeBack },
     {
       title: "embeds",
@@ -331,16 +325,16 @@ const BY_PART = {
   embeds: [
     { title: "slides", address: SLIDES[0], act: tour(SLIDES, 1000) },
     { title: "a slide of a course", address: `${COURSE}&deck=course:2`, act: comeBack },
-    { title: "the use of embedded lessons", address: "/notes.html", act: embed(STEPS.map((address) => ({ address })), named("paper"), tryEachControl) },
+    { title: "the use of embedded lessons", address: "/notes.html", act: embed(STEPS.map((address) => ({ address })), [], tryEachControl) },
     { title: "keys on slides", act: tour(every(5, SLIDES), 0, pressEachKey) },
-    { title: "the use of embeds", address: "/notes.html", act: embed(inFrame([...SCENARIOS, ...RARE_SCENARIOS]), named("paper figure next next previous"), tryEachControl) },
+    { title: "the use of embeds", address: "/notes.html", act: embed(inFrame([...SCENARIOS, ...RARE_SCENARIOS]), named("next next previous"), tryEachControl) },
     { title: "an embed with controls", address: "?view=embed&controls=1", act: (page) => page.evaluate(useEmbeddedControls) },
     { title: "lanes", act: tour(LANES, 20_000, pressEachKey) },
-    { title: "the use of embedded lanes", address: "/notes.html", act: embed(LANES.map((address) => ({ address })), named("paper next"), tryEachControl) },
-    { title: "the map", address: "/notes.html", act: embed([{ address: "?page=map" }], named("paper"), useMap) },
+    { title: "the use of embedded lanes", address: "/notes.html", act: embed(LANES.map((address) => ({ address })), named("next"), tryEachControl) },
+    { title: "the map", address: "/notes.html", act: embed([{ address: "?page=map" }], [], useMap) },
     { title: "the map on its own page", address: "?page=map", act: settle },
-    { title: "stories", address: "/notes.html", act: embed(STORIES, named("paper next play pause previous"), tryEachControl) },
-    { title: "the course notes", address: "/notes.html", act: embed([...FIGURES, { link: OLD_LINK, at: 1 }], named("paper next"), tryEachControl) },
+    { title: "stories", address: "/notes.html", act: embed(STORIES, named("next play pause previous"), tryEachControl) },
+    { title: "the course notes", address: "/notes.html", act: embed([...FIGURES, { link: OLD_LINK, at: 1 }], named("next"), tryEachControl) },
     { title: "keys", act: tour([...scenarioAddresses(every(5, SCENARIOS)), "?protocol=raft#as=n0"], 0, pressEachKey) },
   ],
 };

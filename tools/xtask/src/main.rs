@@ -207,14 +207,10 @@ fn bench() -> Result<()> {
     tools::ensure(Tool::FOR_END_TO_END)?;
     page::build(Build::Release)?;
     run_browser_script("bench.mjs")?;
-    run_browser_script("stall-times.mjs")?;
-    run_browser_script("dial-times.mjs")?;
-    run_browser_script("flp-times.mjs")?;
+    run_browser_script("features/index.mjs")?;
     run_browser_script("startup.mjs")?;
     run(&mut node_script(&project::root().join("tests/workbench/bench.mjs")))?;
     run_browser_script("edit-to-run.mjs")?;
-    run_browser_script("long-logs.mjs")?;
-    run_browser_script("keystrokes.mjs")?;
     if cfg!(target_os = "linux") {
         run_browser_script("chapter.mjs")?;
     }
