@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import binaryen from "binaryen";
 import { BINDINGS, FILE_LIST, PART_FILES } from "../../www/scripts/loader/names.mjs";
-import { addressed, anchor, assertQuiet, button, details, eventually, goesOn, headline, lists, moment, nodes, refused, says, serve, setUp, speed } from "./lib.mjs";
+import { anchor, assertQuiet, button, details, eventually, goesOn, headline, lists, nodes, refused, says, serve, setUp, speed, until } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
 import { EMBEDDING_PAGES, event, isStopped, partsAfter, replaceParts, without } from "./parts.mjs";
 import { DIST } from "./server.mjs";
@@ -113,8 +113,9 @@ test("a new address waits for the rest", async (t) => {
 test("a call into a missing part waits visibly, offers a retry, and then goes on with the visitor's run", async (t) => {
   const page = await without(t, whole, "rest.wasm", "", { reducedMotion: "reduce" });
   await button(page, "Crash the leader").click();
-  await addressed(page);
-  const before = await moment(page);
+  await until(page, () => location.hash.startsWith("#v2."));
+  const hash = () => page.locator("[data-event]").getAttribute("data-hash");
+  const before = await hash();
   await callLastPart(page);
   await page.getByText("Still loading").waitFor();
   page.answer = { status: 503 };
@@ -124,7 +125,7 @@ test("a call into a missing part waits visibly, offers a retry, and then goes on
   page.answer = undefined;
   await Promise.all([page.waitForEvent("load"), button(page, "Try again").click()]);
   await nodes(page, /crashed/).waitFor();
-  assert.deepEqual(await moment(page), before);
+  assert.equal(await hash(), before);
 });
 
 test("an embed that calls into a missing part starts again at its place, and offers a retry", async (t) => {

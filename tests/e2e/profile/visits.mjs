@@ -178,6 +178,8 @@ async function lookAround(page) {
   await page.evaluate(async () => {
     await driver.fill("form.command input", () => "x=7");
     await driver.click("#scrub");
+    // Another tab, or the page around a frame, has stored something.
+    dispatchEvent(new StorageEvent("storage", { key: "consensus-playground", storageArea: localStorage }));
     await driver.play(30_000);
     await driver.click("#play[aria-label=Pause]");
     dispatchEvent(new Event("pagehide"));
