@@ -17,6 +17,8 @@ export async function startPage() {
     completeSliderEvents();
     await startPageProgram(startFiles().length > 0 ? keepOffline : keepCourseOffline);
   } catch (error) {
+    // The program has needed a missing part, and the page reloads once that has arrived.
+    if (Reflect.get(globalThis, "playgroundParts")?.isStopped) return false;
     if (error instanceof Outdated && (await reloadOnce())) return false;
     console.error(error);
     await explain(error instanceof Outdated ? MIXED : undefined, error);

@@ -1,7 +1,7 @@
 //! Limits the time that an operation spends on simulating, so that a page can do that work in small steps instead.
 //!
 //! [`with_budget`] interrupts the operation when its time is up, and returns the [`Work`] that it still needs. Once that
-//! is done, the operation is repeated, and [finds](find) the result.
+//! is done, the operation is repeated, and finds the result.
 
 use std::any::Any;
 use std::cell::RefCell;
