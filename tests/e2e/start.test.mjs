@@ -86,16 +86,21 @@ test("an address waits for the part that its screen needs, and for no later one"
   await headline(page, /^Teach with/);
 });
 
-test("a command and a speed wait for their code, and then take effect", async (t) => {
+test("a command, a speed and a click wait for their code, and then all take effect", async (t) => {
   const page = await without(t, built, partsAfter("first"));
   await page.locator("form.command input").fill("x=7");
   await page.keyboard.press("Enter");
+  await page.locator("#speed").evaluate((menu) => menu.addEventListener("change", () => (window.hasSpeedArrived = true)));
   await speed(page, "Real time");
+  await page.locator("#scrub").dispatchEvent("change");
   await page.getByText("Still loading").waitFor();
+  await button(page, "Crash the leader").click();
   assert.equal(await page.locator(".stage .name").getByText(/7/).count(), 0);
   page.release();
   await page.locator(".stage .name").getByText(/7/).first().waitFor();
+  await nodes(page, /crashed/).waitFor();
   await says(page.locator("#speed option:checked"), /Real time/);
+  assert.equal(await page.evaluate(() => window.hasSpeedArrived), true, "a choice in another control does not replace it");
   assertQuiet(page);
 });
 

@@ -86,7 +86,18 @@ function replayOf(event) {
 }
 
 /**
- * Holds back each request whose part is missing, and says so. Keys wait in order. Of other events, only the last of each type waits.
+ * Returns whether an event takes the place of one that waits. All keys wait, and so do a sent command and each control's last choice.
+ * @param {Event} event
+ * @param {Event} earlier
+ */
+function replaces(event, earlier) {
+  if (event.type !== earlier.type || event.type === "keydown") return false;
+  const isCommand = earlier.target instanceof Element && earlier.target.closest("form.command") !== null;
+  return event.target === earlier.target || !(isChoice(event) || isCommand);
+}
+
+/**
+ * Holds back each request whose part is missing, and says so.
  * @param {import("./downloads.js").PageParts} parts
  */
 export function holdInput(parts) {
@@ -125,7 +136,7 @@ export function holdInput(parts) {
     if (parts.has(part)) return;
     stop(event);
     const replay = replayOf(event);
-    setHeld([...held.filter(({ type }) => type !== event.type || type === "keydown"), event]);
+    setHeld([...held.filter((earlier) => !replaces(event, earlier)), event]);
     await parts.load(part);
     // The page renders between two requests.
     await new Promise((resolve) => setTimeout(resolve));
