@@ -115,6 +115,7 @@ pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<&'static str>), File
         Err(_) => decode_as_detected(bytes),
     };
 
+    let text = normalize_lines(text);
     let is_unicode = encoding.output_encoding() == encoding_rs::UTF_8;
     reject_non_text(if is_unicode { text.as_bytes() } else { bytes })?;
     let has_utf_8_line =
@@ -122,7 +123,7 @@ pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<&'static str>), File
     if has_errors || (encoding.is_single_byte() && has_utf_8_line()) {
         return Err(FileError::Undecodable { encoding: encoding.name() });
     }
-    Ok((normalize_lines(text), (!is_unicode).then(|| encoding.name())))
+    Ok((text, (!is_unicode).then(|| encoding.name())))
 }
 
 /// Decodes a file that is not valid UTF-8. As a function of its own, it lets a page start without the encodings' tables.
