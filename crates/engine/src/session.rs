@@ -21,6 +21,7 @@ use consensus_simulation::diagnosis::{self, Diagnosis, diagnose};
 use consensus_simulation::properties::Property;
 use consensus_simulation::report::{Report, describe};
 use consensus_simulation::scenario::{Action, Condition, Intervention, Recording, Scenario, Scheduler, Verb};
+use consensus_simulation::simulation::budget::SharedWork;
 use consensus_simulation::simulation::{Adversary, Branch, Limit, Options, Timeline, World};
 use std::cell::{RefCell, RefMut};
 use std::rc::Rc;
@@ -302,6 +303,12 @@ impl Session {
         let mut session = Session { timeline: self.timeline.up_to(event), stall_watch: RefCell::default() };
         session.seek(event);
         Ok(session)
+    }
+
+    /// Lets other sessions of the same run reuse the events of the current branch, for as long as the result exists.
+    #[must_use]
+    pub fn lend(&self) -> SharedWork {
+        self.timeline.lend()
     }
 
     /// Returns the world after `event` events of the current branch. The cursor does not move.

@@ -1,5 +1,7 @@
 //! Does a long simulation between frames, and shows the progress with a button that cancels the work.
 
+use super::playback::Playback;
+use crate::browser::platform::context::{AppContext, use_app_context};
 use crate::browser::platform::dom;
 use consensus_presentation::check::words;
 use consensus_presentation::player::Planning;
@@ -11,6 +13,7 @@ use yew::prelude::*;
 
 const SLICE_MS: f64 = 30.0;
 const LABEL: &str = "Simulating the run";
+const CONTINUE: &str = "Continue simulating the run";
 
 /// A [`Planning`] that is under way. Clones refer to the same work.
 #[derive(Clone)]
@@ -56,6 +59,19 @@ where
     Some(progress(&job.clone(), Callback::from(move |()| finished.set(Some(job.clone()))), on_cancel))
 }
 
+/// Plans `operation`, which can reuse the events of the page's run, and stores the result of each attempt in `result`.
+fn plan_into<T: 'static>(
+    cx: &AppContext,
+    result: Rc<RefCell<Option<T>>>,
+    operation: impl Fn() -> T + 'static,
+) -> Option<Planning> {
+    let lent_run = Playback::of(cx).read(|session, _| session.lend());
+    Planning::start(dom::now, move || {
+        let _lent_run = &lent_run;
+        result.replace(Some(operation()));
+    })
+}
+
 /// Calls `operation` whenever `dependencies` change, and again after each part of its planning. Returns its result, or
 /// the progress to show until then.
 #[hook]
@@ -68,15 +84,66 @@ where
     D: PartialEq + 'static,
     T: 'static,
 {
-    let last_result = use_mut_ref(|| None);
-    let dry_run = {
-        let last_result = last_result.clone();
-        move || drop(last_result.replace(Some(Rc::new(operation()))))
-    };
-    match use_planning(dependencies, |_| Planning::start(dom::now, dry_run), on_cancel) {
+    let cx = use_app_context();
+    let result = use_mut_ref(|| None);
+    match use_planning(dependencies, |_| plan_into(&cx, result.clone(), move || Rc::new(operation())), on_cancel) {
         Some(progress) => Err(progress),
-        None => Ok(last_result.borrow().clone().expect("planning ends with a complete dry run")),
+        None => Ok(result.borrow().clone().expect("planning ends with a complete dry run")),
     }
+}
+
+/// Works like [`use_planned`] for a part of a form. After Cancel, a button continues the work.
+#[hook]
+pub fn use_planned_part<D, T>(dependencies: D, operation: impl Fn() -> T + 'static) -> Result<Rc<T>, Html>
+where
+    D: PartialEq + 'static,
+    T: 'static,
+{
+    let is_cancelled = use_state(|| false);
+    let toggle = Callback::from({
+        let is_cancelled = is_cancelled.clone();
+        move |_| is_cancelled.set(!*is_cancelled)
+    });
+    match use_planned(dependencies, operation, toggle.clone()) {
+        Err(_) if *is_cancelled => {
+            Err(html! { <p><button type="button" class="link" onclick={toggle}>{ CONTINUE }</button></p> })
+        }
+        planned => planned,
+    }
+}
+
+/// An operation that [`use_planner`] may call several times.
+pub(crate) type Operation<T> = Box<dyn Fn() -> T>;
+
+/// Returns a callback that plans an operation and passes its result to `on_done`, and the progress to show meanwhile.
+#[hook]
+pub fn use_planner<T>(on_done: Callback<T>) -> (Callback<Operation<T>>, Html)
+where
+    T: 'static,
+{
+    let cx = use_app_context();
+    let shown = use_state(Html::default);
+    let show = shown.setter();
+    let plan = move |operation: Operation<T>| {
+        let result = Rc::new(RefCell::new(None));
+        let planning = plan_into(&cx, result.clone(), operation);
+        let hide = Callback::from({
+            let show = show.clone();
+            move |()| show.set(Html::default())
+        });
+        let finish = Callback::from({
+            let (hide, on_done) = (hide.clone(), on_done.clone());
+            move |()| {
+                hide.emit(());
+                result.take().into_iter().for_each(|result| on_done.emit(result));
+            }
+        });
+        match planning {
+            Some(planning) => show.set(progress(&planning.into(), finish, hide.reform(drop))),
+            None => finish.emit(()),
+        }
+    };
+    (plan.into(), (*shown).clone())
 }
 
 #[derive(PartialEq, Properties)]
@@ -103,8 +170,12 @@ fn Progress(ProgressProps { job, on_done, on_cancel }: &ProgressProps) -> Html {
         }
     };
     dom::use_slices(SLICE_MS, advance, || {});
-    let events = job.0.borrow().events();
-    let total = job.0.borrow().total_events();
+    let planning = job.0.borrow();
+    progress_bar(planning.events(), planning.total_events(), on_cancel.clone())
+}
+
+/// Renders how many events have been simulated, of a `total` that may be unknown.
+pub(crate) fn progress_bar(events: u32, total: Option<u32>, on_cancel: Callback<MouseEvent>) -> Html {
     html! {
         <p class="planning">
             <progress aria-label={LABEL} max={total.map(|total| total.to_string())}

@@ -14,6 +14,10 @@ pub(crate) struct PlayState {
     pub scenario: Rc<Scenario>,
     pub suspended: SuspendedRun,
     pub deferred: Option<DeferredAction>,
+    /// The number of events that a long replay has simulated so far.
+    pub replayed_events: Option<u32>,
+    /// The actions that wait for that replay, in their order.
+    pub after_replay: Vec<yew::Callback<()>>,
 }
 
 store!(PlayState);
@@ -27,6 +31,8 @@ impl PlayState {
             scenario: Rc::new(playback.scenario()),
             suspended: SuspendedRun { playing: autoplay, ..SuspendedRun::default() },
             deferred: None,
+            replayed_events: None,
+            after_replay: Vec::new(),
         });
         playback.subscribe(cx.handler(|cx, view: Rc<View>| {
             if view != cx.get::<PlayState>().view {

@@ -21,6 +21,7 @@ use crate::browser::platform::parts::Part;
 use crate::browser::platform::preferences::{Preferences, use_stored_preferences};
 use crate::browser::platform::storage::use_storage;
 use crate::browser::platform::{address, dom, panic_panel};
+use crate::browser::play::actions::changes::cancel_replay;
 use crate::browser::play::actions::planning::cancel_planning;
 use crate::browser::play::controls::{branches, byzantine, faults, menu, partition, playback_bar, settings};
 use crate::browser::play::panels::{details, network};
@@ -174,6 +175,8 @@ fn Page(properties: &AppProps) -> Html {
                     <aside class="deferred">
                         { planning::progress(job, resume.clone(), cx.on(cancel_planning)) }
                     </aside>
+                } else if let Some(events) = play.replayed_events {
+                    <aside class="deferred">{ planning::progress_bar(events, None, cx.on(cancel_replay)) }</aside>
                 }
                 { announcements }
                 <menu::MenuPopup />

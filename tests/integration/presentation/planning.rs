@@ -3,10 +3,13 @@
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Options, Request};
 use consensus_presentation::player::Planning;
+use consensus_protocols::protocol::NodeId;
 use consensus_simulation::diagnosis::stall::Stall;
 use consensus_simulation::replay::{FaultReplay, FaultSchedule};
-use consensus_simulation::scenario::{Recording, Scenario};
+use consensus_simulation::scenario::{Action, Intervention, Recording, Scenario, Verb, link};
 use consensus_simulation::simulation::budget;
+use consensus_teaching::authoring::steps::outline::Outline;
+use serde_json::json;
 use std::cell::Cell;
 use std::fmt::Debug;
 
@@ -88,4 +91,39 @@ fn experiments_storyboards_and_replayed_faults_are_planned() {
         options.storyboard = true;
         Figure::with(&session.clone(), 0, &Request::default(), &options).ok().map(|figure| figure.svg())
     });
+}
+
+/// Returns [`long_run`] with a crash by the user after 9,000 events.
+fn changed_run(cursor: Option<u64>) -> Recording {
+    let crash = Intervention { event: 9000, action: Action::Step(Verb::Crash { node: NodeId(3) }) };
+    Recording { interventions: vec![crash], cursor, ..Recording::new(long_run()) }
+}
+
+#[test]
+fn the_outline_of_a_story_with_a_late_action_is_planned() {
+    let slide = json!({ "caption": "", "link": link::try_encode(&changed_run(Some(100))).unwrap(), "stops": [] });
+    let beats = Outline::of(&slide).unwrap().beats;
+    assert!(beats.iter().any(|point| point.event == 9001));
+    assert!(beats.len() < 200, "{} beats are too many to choose from", beats.len());
+    assert_plannable(move || Outline::of(&slide).unwrap());
+}
+
+#[test]
+fn a_lent_run_gives_the_same_events_without_a_long_simulation_but_only_to_that_run() {
+    let state =
+        |session: &Session| (session.world().trace().hash(), session.head().events(), session.world().ended().cloned());
+    let last_event = Session::open(changed_run(None)).unwrap().world().events();
+    let states = move || {
+        let cursors = [Some(3000), Some(9000), Some(9001), Some(last_event.into()), None];
+        let mut states = Vec::from(cursors.map(|cursor| state(&Session::open(changed_run(cursor)).unwrap())));
+        let mut session = Session::open(changed_run(Some(10))).unwrap();
+        session.advance(25_000_000);
+        states.push(state(&session));
+        states
+    };
+    let expected = states();
+
+    let _lent = Session::open(changed_run(None)).unwrap().lend();
+    assert!(budget::with_budget(|| false, || assert_eq!(states(), expected)).is_none());
+    assert!(budget::with_budget(|| false, || drop(Session::open(Recording::new(long_run())))).is_some());
 }

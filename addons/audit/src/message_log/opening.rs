@@ -82,8 +82,8 @@ impl Opening {
             };
         }
         let rest = &self.decoded.as_deref().unwrap_or(bytes)[self.offset..];
-        let last_newline = rest.iter().skip(STEP_BYTES).position(|byte| *byte == b'\n');
-        let length = last_newline.map_or(rest.len(), |index| STEP_BYTES + index + 1);
+        let next_newline = rest.iter().skip(STEP_BYTES).position(|byte| *byte == b'\n');
+        let length = next_newline.map_or(rest.len(), |index| STEP_BYTES + index + 1);
         self.reader.read_lines(&rest[..length])?;
         self.offset += length;
         if length == rest.len() {

@@ -14,6 +14,7 @@ use consensus_simulation::scenario::{Scheduler, Verb};
 use consensus_views::state::run;
 use std::ops::Range;
 use std::rc::Rc;
+use std::task::{Poll, ready};
 
 /// The number of events that are read before a story begins, to learn which rounds are under way.
 const WARM_UP_EVENTS: u32 = 600;
@@ -27,6 +28,8 @@ const MAX_SLOW_SEGMENT_EVENTS: u32 = 300;
 const LOOKAHEAD_DIVISOR: u32 = 8;
 /// The story ends after this many consecutive segments without a beat.
 const MAX_EMPTY_SEGMENTS: u32 = 10;
+/// The number of events that one call of [`Story::advance`] reads at most, besides a segment's lookahead.
+const EVENTS_PER_STEP: u32 = 256;
 /// A script with more proposals and timeouts than this is not narrated in full.
 const MAX_NARRATED_SCRIPT_STEPS: usize = 16;
 
@@ -36,11 +39,22 @@ struct Segment {
     ends_at_turning_point: bool,
 }
 
+/// The progress of the search for the end of a segment.
+#[derive(Clone, Copy)]
+struct SegmentSearch {
+    first_event: u32,
+    /// The number of the reader's items that are known not to be turning points.
+    searched: usize,
+}
+
 /// The beats of a run from one event on.
 #[derive(Clone)]
 pub struct Story {
     /// Clones of the story share it until one of them reads on.
     reader: Rc<Reader>,
+    search: Option<SegmentSearch>,
+    /// The number of segments since the last one with a beat.
+    empty_segments: u32,
     selection: Selection,
     /// The event at which it begins, and the one at which it must end.
     events: Range<u32>,
@@ -79,6 +93,8 @@ impl Story {
         let interventions = session.interventions().len();
         Story {
             reader: Rc::new(reader),
+            search: None,
+            empty_segments: 0,
             selection,
             events,
             beats: Vec::new(),
@@ -117,14 +133,27 @@ impl Story {
 
     /// Returns the beat at `index`, and computes it if necessary.
     pub fn get(&mut self, index: usize) -> Option<&Beat> {
-        let mut empty_segments = 0;
-        while self.beats.len() <= index && !self.is_complete {
-            let known = self.beats.len();
-            self.read_segment();
-            empty_segments = if self.beats.len() == known { empty_segments + 1 } else { 0 };
-            self.is_complete |= empty_segments == MAX_EMPTY_SEGMENTS;
-        }
+        while self.beats.len() <= index && self.advance() {}
         self.beats.get(index)
+    }
+
+    /// Reads a few events, and appends the beats of a segment that ends there. Returns false if all beats are known.
+    pub fn advance(&mut self) -> bool {
+        if self.is_complete {
+            return false;
+        }
+        if let Poll::Ready(segment) = self.read_items() {
+            let known = self.beats.len();
+            self.append(segment);
+            self.empty_segments = if self.beats.len() == known { self.empty_segments + 1 } else { 0 };
+            self.is_complete |= self.empty_segments == MAX_EMPTY_SEGMENTS;
+        }
+        true
+    }
+
+    /// Returns the number of events of the run that have been read, including those before the story.
+    pub fn events_read(&self) -> u32 {
+        self.reader.world().events()
     }
 
     /// Extends the story backwards to the event `start`. Returns the number of beats added.
@@ -138,10 +167,9 @@ impl Story {
         earlier.len()
     }
 
-    /// Reads the next segment and appends its beats.
-    fn read_segment(&mut self) {
+    /// Appends the beats of a segment that has been read.
+    fn append(&mut self, Segment { len: segment_len, ends_at_turning_point }: Segment) {
         let from = self.beats.last().map_or(self.events.start, |last| last.events.end);
-        let Segment { len: segment_len, ends_at_turning_point } = self.read_items();
         let world = self.reader.world();
         let items = &self.reader.items;
         let next_event = items.get(segment_len).map_or(world.events(), |item| item.event);
@@ -188,13 +216,13 @@ impl Story {
         beat.claim == BeatClaim::Ended && beat.events.is_empty() && is_headline_visible
     }
 
-    /// Reads the next segment and its lookahead.
-    fn read_items(&mut self) -> Segment {
+    /// Reads on in the next segment. Once that has ended, reads its lookahead too.
+    fn read_items(&mut self) -> Poll<Segment> {
         let world = self.reader.world();
         let is_slow = world.network().adversarial() || world.scenario().protocol.source().is_some();
         let default_limit = if is_slow { MAX_SLOW_SEGMENT_EVENTS } else { MAX_SEGMENT_EVENTS };
         let scripted_limit = if is_slow { MAX_SLOW_SEGMENT_EVENTS } else { MAX_SCRIPTED_SEGMENT_EVENTS };
-        let turning_point = self.read_to_turning_point(default_limit, scripted_limit);
+        let turning_point = ready!(self.read_to_turning_point(default_limit, scripted_limit));
         let len_without_lookahead = self.reader.items.len();
 
         let lookahead_end = self.reader.world().events() + default_limit / LOOKAHEAD_DIVISOR;
@@ -208,25 +236,25 @@ impl Story {
                 let simultaneous = items[index + 1..].iter().take_while(|item| group.is_some() && item.group == group);
                 index + 1 + simultaneous.count()
             }
-            None if self.reader_finished => return self.segment_near_end(),
+            None if self.reader_finished => return Poll::Ready(self.segment_near_end()),
             None => len_without_lookahead,
         };
         let items_in_range = items.partition_point(|item| item.event < self.events.end);
-        Segment {
+        Poll::Ready(Segment {
             len: len.min(items_in_range),
             ends_at_turning_point: turning_point.is_some_and(|index| index < items_in_range),
-        }
+        })
     }
 
     /// Reads events until an item is a turning point, and returns that item's index. Gives up after `default_limit`
     /// events, or after `scripted_limit` while a script step or a user action is still to come.
-    fn read_to_turning_point(&mut self, default_limit: u32, scripted_limit: u32) -> Option<usize> {
-        let first_event = self.reader.world().events();
-        let mut searched = 0;
-        loop {
+    fn read_to_turning_point(&mut self, default_limit: u32, scripted_limit: u32) -> Poll<Option<usize>> {
+        let new_search = SegmentSearch { first_event: self.events_read(), searched: 0 };
+        let SegmentSearch { first_event, mut searched } = self.search.take().unwrap_or(new_search);
+        for _ in 0..EVENTS_PER_STEP {
             let items = &self.reader.items;
             if let Some(offset) = items[searched..].iter().position(|item| item.is_turning_point()) {
-                return Some(searched + offset);
+                return Poll::Ready(Some(searched + offset));
             }
             searched = items.len();
 
@@ -234,9 +262,11 @@ impl Story {
             let has_pending_actions = world.scripted() || world.interventions().len() < self.interventions;
             let limit = if has_pending_actions { scripted_limit } else { default_limit };
             if world.events() >= self.events.end.min(first_event + limit) || !self.read_one() {
-                return None;
+                return Poll::Ready(None);
             }
         }
+        self.search = Some(SegmentSearch { first_event, searched });
+        Poll::Pending
     }
 
     /// Returns the result of [`Story::read_items`] for a run that ends within the segment or its lookahead.

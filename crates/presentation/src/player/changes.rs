@@ -2,7 +2,9 @@
 //!
 //! A change is either a group of *interventions*, such as crashes, or a *revision*, which replaces the scenario itself.
 
-pub use super::replay::{begin_stall_replay, continue_replay, is_replaying, restart_with};
+pub use super::replay::{
+    begin_stall_replay, cancel_replay, continue_replay, is_replaying, replayed_events, restart_with,
+};
 
 use super::replay::PendingReplay;
 use super::{Player, StartError, lanes};

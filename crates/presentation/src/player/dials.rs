@@ -46,6 +46,12 @@ pub fn begin_turn(player: &mut Player, turn: Turn) -> Result<(), StartError> {
     Ok(())
 }
 
+/// Returns whether the pending replay comes from the dial of `turn`.
+pub fn is_replaying_dial(player: &Player, turn: Turn) -> bool {
+    let description = words::change(turn, player.session.scenario().protocol);
+    player.changes.pending.as_ref().is_some_and(|pending| pending.description == description)
+}
+
 /// Makes the next turn of a dial a new step of Undo.
 pub fn end_drag(player: &mut Player) {
     player.changes.dragged = None;

@@ -1,7 +1,7 @@
 //! Seeks to any event or time of a run, simulating further if necessary. Pages that embed the playground use this to
 //! control it and to restore a visitor's state.
 
-use super::Player;
+use super::{Player, cursor_of};
 use consensus_protocols::protocol::SettingsError;
 use consensus_simulation::scenario::Recording;
 use std::mem::take;
@@ -20,25 +20,25 @@ impl Player {
     /// Restores a saved state of the current run, including the visitor's interventions. The current lesson or
     /// challenge continues, and conditions that are met during the replay count.
     pub fn return_to(&mut self, recording: Recording) -> Result<(), SettingsError> {
-        let current_event = u64::from(self.session.world().events());
-        let target_event = recording.cursor.unwrap_or(u64::MAX);
+        let target_event = cursor_of(&recording);
+        let first_event = target_event.min(self.session.world().events());
         let left_at = recording.left_at_us;
 
-        // `try_open` resets these fields, so keep them aside.
+        // `open` resets these fields, so keep them aside.
         let task = take(&mut self.task);
         let watch = take(&mut self.watch);
         let slide = take(&mut self.slide);
-        let opened =
-            self.open(Recording { cursor: Some(current_event.min(target_event)), left_at_us: None, ..recording });
+        let opened = self.open(Recording { cursor: Some(first_event.into()), left_at_us: None, ..recording });
         self.task = task;
         self.watch = watch;
         self.slide = slide;
         opened?;
 
         self.watch.invalidate();
-        while u64::from(self.session.world().events()) < target_event && self.session.step() {
+        while self.watch.is_waiting() && self.session.world().events() < target_event && self.session.step() {
             self.watch.poll(&self.session);
         }
+        self.session.seek(target_event.max(self.session.world().events()));
         self.shown = left_at.unwrap_or(0).max(self.session.world().now()) as f64;
         Ok(())
     }

@@ -35,7 +35,7 @@ pub use error::StartError;
 
 pub use announcer::{Announcement, Announcer};
 pub use captions::Caption;
-pub use dials::{begin_turn, dials, end_drag, turn_dial};
+pub use dials::{begin_turn, dials, end_drag, is_replaying_dial, turn_dial};
 pub use embedding::{before_first_action, figure_headline, outcome};
 pub use narrator::BeatBookmark;
 pub use planning::Planning;

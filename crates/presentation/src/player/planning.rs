@@ -5,7 +5,7 @@
 
 use super::Player;
 use consensus_simulation::scenario::Scheduler;
-use consensus_simulation::simulation::budget::{self, Denied};
+use consensus_simulation::simulation::budget::{self, SharedWork};
 
 const MAX_SHORT_RUN_EVENTS: u32 = 10_000;
 /// The time for which a dry run may simulate, ms.
@@ -19,9 +19,9 @@ pub struct Planning {
     clock: fn() -> f64,
     dry_run: Box<dyn Fn()>,
     /// The work that the last dry run was denied.
-    current: Denied,
+    current: SharedWork,
     /// The earlier work, whose results the operation needs too.
-    finished: Vec<Denied>,
+    finished: Vec<SharedWork>,
     next_dry_run_at: f64,
     is_done: bool,
 }
@@ -79,7 +79,7 @@ impl Player {
 }
 
 /// Makes a dry run. If it is interrupted, returns the denied work and the time at which to try again.
-fn attempt(clock: fn() -> f64, dry_run: &dyn Fn()) -> Option<(Denied, f64)> {
+fn attempt(clock: fn() -> f64, dry_run: &dyn Fn()) -> Option<(SharedWork, f64)> {
     let started = clock();
     let denied = budget::with_budget(move || clock() - started < DRY_RUN_MS, dry_run)?;
     let now = clock();

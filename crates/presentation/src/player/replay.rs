@@ -8,6 +8,7 @@ use consensus_narration::moment;
 use consensus_protocols::protocol::SettingValue;
 use consensus_simulation::replay::{Binding, FaultReplay, FaultSchedule, Omission};
 use consensus_simulation::scenario::{Scenario, Stop};
+use consensus_simulation::simulation::budget::Work;
 use consensus_views::setup::restart;
 use std::rc::Rc;
 
@@ -91,6 +92,18 @@ impl Player {
 /// Returns whether a replay has begun, and needs [`continue_replay`].
 pub fn is_replaying(player: &Player) -> bool {
     player.changes.pending.is_some()
+}
+
+/// Returns the number of events that the pending replay has simulated, if there is one.
+pub fn replayed_events(player: &Player) -> Option<u32> {
+    let pending = player.changes.pending.as_ref()?;
+    Some(pending.binding.as_ref().map_or(pending.session.world().events(), Work::events))
+}
+
+/// Drops the pending replay, and keeps the present run.
+pub fn cancel_replay(player: &mut Player) {
+    player.changes.pending = None;
+    player.changes.dragged = None;
 }
 
 /// Simulates a slice of the pending replay, and opens it once it has caught up. Returns whether more remains.

@@ -26,25 +26,25 @@ pub trait Work: Any {
     }
 }
 
-/// Work that was denied. Its result can be found for as long as this handle exists.
-pub type Denied = Rc<RefCell<dyn Work>>;
+/// Work whose result operations can find for as long as this handle exists.
+pub type SharedWork = Rc<RefCell<dyn Work>>;
 
 /// The state of a call to [`with_budget`].
 struct Budget {
     has_time: Box<dyn Fn() -> bool>,
-    denied: Option<Denied>,
+    denied: Option<SharedWork>,
 }
 
 thread_local! {
     static BUDGET: RefCell<Option<Budget>> = const { RefCell::new(None) };
-    static DENIED: RefCell<Vec<Weak<RefCell<dyn Work>>>> = const { RefCell::new(Vec::new()) };
+    static SHARED: RefCell<Vec<Weak<RefCell<dyn Work>>>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Calls `operation`, and allows it long simulations only while `has_time` returns true.
 ///
 /// After that, each one ends early, so the results of `operation` must be discarded. Returns the first work that was
 /// denied, or `None` if the operation was not interrupted.
-pub fn with_budget(has_time: impl Fn() -> bool + 'static, operation: impl FnOnce()) -> Option<Denied> {
+pub fn with_budget(has_time: impl Fn() -> bool + 'static, operation: impl FnOnce()) -> Option<SharedWork> {
     let outer = BUDGET.replace(Some(Budget { has_time: Box::new(has_time), denied: None }));
     operation();
     BUDGET.replace(outer)?.denied
@@ -55,20 +55,25 @@ pub fn allows<W: Work>(remaining: impl FnOnce() -> W) -> bool {
     BUDGET.with_borrow_mut(|budget| {
         let Some(budget) = budget else { return true };
         if budget.denied.is_none() && !(budget.has_time)() {
-            let work: Denied = Rc::new(RefCell::new(remaining()));
-            DENIED.with_borrow_mut(|denied| {
-                denied.retain(|work| work.strong_count() > 0);
-                denied.push(Rc::downgrade(&work));
-            });
-            budget.denied = Some(work);
+            budget.denied = Some(share(remaining()));
         }
         budget.denied.is_none()
     })
 }
 
-/// Does all of `work`, or continues denied work that `is_same`. Returns it as an error if it is interrupted.
+/// Lets operations on this thread find `work`.
+pub(crate) fn share(work: impl Work) -> SharedWork {
+    let work: SharedWork = Rc::new(RefCell::new(work));
+    SHARED.with_borrow_mut(|shared| {
+        shared.retain(|work| work.strong_count() > 0);
+        shared.push(Rc::downgrade(&work));
+    });
+    work
+}
+
+/// Does all of `work`, or continues shared work that `is_same`. Returns it as an error if it is interrupted.
 pub fn finish<W: Work + Clone>(work: W, is_same: impl Fn(&W, &W) -> bool) -> Result<W, Box<W>> {
-    let mut work = find(|denied: &W| is_same(denied, &work).then(|| denied.clone())).unwrap_or(work);
+    let mut work = find(|shared: &W| is_same(shared, &work).then(|| shared.clone())).unwrap_or(work);
     while work.step() {
         if !allows(|| work.clone()) {
             return Err(Box::new(work));
@@ -77,10 +82,10 @@ pub fn finish<W: Work + Clone>(work: W, is_same: impl Fn(&W, &W) -> bool) -> Res
     Ok(work)
 }
 
-/// Returns the first result that `result_of` reads from denied work of type `W`.
+/// Returns the first result that `result_of` reads from shared work of type `W`.
 pub(crate) fn find<W: Work, T>(result_of: impl Fn(&W) -> Option<T>) -> Option<T> {
-    DENIED.with_borrow(|denied| {
-        denied.iter().filter_map(Weak::upgrade).find_map(|work| {
+    SHARED.with_borrow(|shared| {
+        shared.iter().filter_map(Weak::upgrade).find_map(|work| {
             // Work that is taking a step cannot be borrowed, and does not need its own result.
             let work = work.try_borrow().ok()?;
             result_of((&*work as &dyn Any).downcast_ref()?)

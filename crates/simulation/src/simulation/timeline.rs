@@ -6,7 +6,7 @@
 mod memory;
 mod recent;
 
-use super::budget::{self, Work};
+use super::budget::{self, SharedWork, Work};
 use super::types::Options;
 use super::world::{Adversary, Judge, World};
 use crate::scenario::{Action, Intervention, Scenario, bounds};
@@ -37,10 +37,34 @@ enum Target {
     Time(u64),
 }
 
-/// A seek that its budget has interrupted.
+/// A seek that its budget has interrupted, or whose result is [lent](Timeline::lend).
 struct Seek {
     branch: Branch,
     target: Target,
+}
+
+impl Seek {
+    /// Returns the events of this seek that lead `branch` to `target`, unless they would save it little work.
+    fn shortcut(&self, branch: &Branch, target: Target) -> Option<Branch> {
+        let head = &self.branch.head;
+        // A seek to the same target may also have found the end of the run.
+        let is_whole = target == self.target;
+        let events = match target {
+            _ if is_whole => head.events(),
+            Target::Event(event) => event.min(head.events()),
+            Target::Time(at) => events_until(head, at),
+        };
+        if events < branch.head.events() + BUDGET_INTERVAL || !self.branch.has_run_of(branch) {
+            return None;
+        }
+        let shortcut = if is_whole { self.branch.clone() } else { self.branch.up_to(events) };
+        Some(Branch { parent: branch.parent, ..shortcut })
+    }
+}
+
+/// Returns the number of events in the trace of `world` up to the time `at`, in µs.
+fn events_until(world: &World, at: u64) -> u32 {
+    world.trace().events.partition_point(|event| event.at <= at) as u32
 }
 
 impl Work for Seek {
@@ -134,15 +158,26 @@ impl Branch {
 
     /// Computes the events up to `target`.
     fn extend(&mut self, target: Target) {
-        let is_ahead = |other: &Branch| other.head.events() > self.head.events() && other.has_run_of(self);
-        let prepared = |seek: &Seek| (seek.target == target && is_ahead(&seek.branch)).then(|| seek.branch.clone());
-        if let Some(prepared) = budget::find(prepared) {
-            *self = Branch { parent: self.parent, ..prepared };
+        while let Some(shortcut) = budget::find(|seek: &Seek| seek.shortcut(self, target)) {
+            *self = shortcut;
         }
         while (0..BUDGET_INTERVAL).all(|_| self.step_towards(target)) {
             if !budget::allows(|| Seek { branch: self.clone(), target }) {
                 return self.head.interrupt();
             }
+        }
+    }
+
+    /// Returns a copy that has been computed only up to `event`, or to the head if that is earlier.
+    fn up_to(&self, event: u32) -> Branch {
+        let earlier = self.checkpoints.iter().filter(|checkpoint| checkpoint.events() <= event);
+        Branch {
+            parent: None,
+            interventions: self.interventions.clone(),
+            checkpoints: earlier.cloned().collect(),
+            recent: self.recent.clone(),
+            interval: self.interval,
+            head: self.world_at(event),
         }
     }
 
@@ -311,8 +346,7 @@ impl Timeline {
     /// Moves the cursor forward over all events that are due by the time `at`, in µs.
     pub fn advance(&mut self, at: u64) {
         if let Some(cursor) = &self.cursor {
-            let last_due = self.head().trace().events.partition_point(|event| event.at <= at) as u32;
-            self.seek(last_due.max(cursor.events()));
+            self.seek(events_until(self.head(), at).max(cursor.events()));
         }
         if self.cursor.is_none() {
             self.branches[self.current].extend(Target::Time(at));
@@ -322,22 +356,19 @@ impl Timeline {
     /// Returns the current branch as a timeline that has been computed only up to `event`, or to its head if that is
     /// earlier.
     pub fn up_to(&self, event: u32) -> Timeline {
-        let old = &self.branches[self.current];
-        let earlier = old.checkpoints.iter().filter(|checkpoint| checkpoint.events() <= event);
-        let branch = Branch {
-            parent: None,
-            interventions: old.interventions.clone(),
-            checkpoints: earlier.cloned().collect(),
-            recent: old.recent.clone(),
-            interval: old.interval,
-            head: old.world_at(event),
-        };
-        Timeline { branches: vec![branch], current: 0, cursor: None }
+        Timeline { branches: vec![self.branches[self.current].up_to(event)], current: 0, cursor: None }
+    }
+
+    /// Lets other timelines of the same run reuse the events of the current branch, for as long as the result exists.
+    pub fn lend(&self) -> SharedWork {
+        let branch = self.branches[self.current].clone();
+        // No seek needs to compute this target, so none takes the whole branch, whose end may be due to the memory.
+        budget::share(Seek { branch, target: Target::Event(0) })
     }
 
     /// Moves the cursor to the last computed event at or before the time `at`, in µs.
     pub fn seek_time(&mut self, at: u64) {
-        self.seek(self.head().trace().events.partition_point(|event| event.at <= at) as u32);
+        self.seek(events_until(self.head(), at));
     }
 
     /// Executes `action` at the cursor. Returns false, and changes nothing, if the action has no effect.

@@ -8,7 +8,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::play::playback::Playback;
 use crate::browser::play::state::PlayState;
 use consensus_presentation::network_panel::Turn;
-use consensus_presentation::player::{Player, StartError, begin_turn, changes};
+use consensus_presentation::player::{Player, StartError, begin_turn, changes, is_replaying_dial};
 use consensus_simulation::scenario::Scenario;
 use consensus_views::labels;
 use std::rc::Rc;
@@ -33,14 +33,41 @@ pub(crate) fn replay(cx: &AppContext, open: impl FnOnce(&mut Player) -> Result<(
     if !Playback::of(cx).change(changes::continue_replay) {
         return show_revision(cx);
     }
-    let cx = cx.clone();
-    yew::platform::spawn_local(async move {
-        while Playback::of(&cx).query(changes::is_replaying) {
-            yew::platform::time::sleep(Duration::ZERO).await;
-            Playback::of(&cx).change(changes::continue_replay);
-        }
-        show_revision(&cx);
+    yew::platform::spawn_local(continue_replay(cx.clone()));
+}
+
+/// Simulates the pending replay between frames. Then shows it and takes the actions that have waited, unless it was dropped.
+async fn continue_replay(cx: AppContext) {
+    let playback = Playback::of(&cx);
+    let mut has_opened = false;
+    while let Some(events) = playback.query(changes::replayed_events) {
+        cx.update(|play: &mut PlayState| play.replayed_events = Some(events));
+        yew::platform::time::sleep(Duration::ZERO).await;
+        has_opened = playback.query(changes::is_replaying) && !playback.change(changes::continue_replay);
+    }
+    let waiting = cx.get::<PlayState>().after_replay.clone();
+    cx.update(|play: &mut PlayState| {
+        play.replayed_events = None;
+        play.after_replay.clear();
     });
+    show_revision(&cx);
+    if has_opened {
+        waiting.iter().for_each(|action| action.emit(()));
+    }
+}
+
+/// Lets `action` wait if a replay is pending, because it applies to the replayed run. Returns whether it waits.
+pub(crate) fn waits_for_replay(cx: &AppContext, action: impl Fn(&AppContext) + 'static) -> bool {
+    let is_replaying = Playback::of(cx).query(changes::is_replaying);
+    if is_replaying {
+        let action = cx.on_with(Rc::new(action), |cx, action| action(cx));
+        cx.update(|play: &mut PlayState| play.after_replay.push(action));
+    }
+    is_replaying
+}
+
+pub(crate) fn cancel_replay(cx: &AppContext) {
+    Playback::of(cx).change(changes::cancel_replay);
 }
 
 /// Goes to before `event`. If that is a crash, takes it out of the run, so that playing on does not repeat it.
@@ -55,6 +82,10 @@ pub(crate) fn go_back(cx: &AppContext, event: u32) {
 
 /// Turns a dial of the Network panel. A new delay shows only as time passes, so it resumes playback.
 pub(crate) fn turn_dial(cx: &AppContext, turn: Turn) {
+    let supersedes_replay = Playback::of(cx).query(|player| is_replaying_dial(player, turn));
+    if !supersedes_replay && waits_for_replay(cx, move |cx| turn_dial(cx, turn)) {
+        return;
+    }
     replay(cx, |player| begin_turn(player, turn));
     if matches!(turn, Turn::Delay(_)) {
         resume_playback(cx);
@@ -82,6 +113,10 @@ pub(crate) fn start_again(cx: &AppContext) {
 /// Applies `change` to the current scenario and starts the result without faults. Shows a notice if the user's
 /// faults cannot be replayed in the new run.
 pub(crate) fn start_changed(cx: &AppContext, change: impl FnOnce(&Scenario) -> Scenario + Clone + 'static) {
+    let copy = change.clone();
+    if waits_for_replay(cx, move |cx| start_changed(cx, copy.clone())) {
+        return;
+    }
     let copy = change.clone();
     if let Some(planning) = plan_few_events(cx, move |player| changes::start_changed(player, copy.clone())) {
         return defer(cx, planning, move |cx| start_changed(cx, change.clone()));

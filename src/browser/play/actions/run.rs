@@ -1,6 +1,6 @@
 //! Actions that start a run and intervene in it. The *cursor* is the event that is shown.
 
-use super::changes::{go_back, replay, start_changed};
+use super::changes::{go_back, replay, start_changed, waits_for_replay};
 use super::layout::{explain_event, see_as, select_tool};
 use super::planning::change_when_planned;
 use super::screens::{resume_playback, show_run, start_or_report};
@@ -40,6 +40,10 @@ pub(crate) fn intervene(cx: &AppContext, action: scenario::Action) {
 
 /// Executes interventions at the cursor as one undo step. Shows a notice if they are forbidden or have no effect.
 pub(crate) fn intervene_together(cx: &AppContext, steps: &[scenario::Action]) {
+    let later_steps = steps.to_vec();
+    if waits_for_replay(cx, move |cx| intervene_together(cx, &later_steps)) {
+        return;
+    }
     let outcome = Playback::of(cx).change(|player| act_together(player, steps));
     let has_changed = outcome == Outcome::Changed;
     report_outcome(cx, outcome);

@@ -3,7 +3,7 @@
 use crate::browser::navigation::actions::{report_error, show_error};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::dom::ignore_double_click;
-use crate::browser::play::actions::changes::show_revision;
+use crate::browser::play::actions::changes::{show_revision, waits_for_replay};
 use crate::browser::play::actions::run::{intervene_together, perform, report_outcome};
 use crate::browser::play::actions::screens::resume_playback;
 use crate::browser::play::playback::Playback;
@@ -24,6 +24,9 @@ pub(crate) fn switch(cx: &AppContext, run: &Run, id: &'static str) -> Html {
 }
 
 pub(crate) fn toggle(cx: &AppContext) {
+    if waits_for_replay(cx, toggle) {
+        return;
+    }
     let playback = Playback::of(cx);
     if let Some(obstacle) = playback.query(take_over::obstacle) {
         return show_error(cx, obstacle);

@@ -2,7 +2,7 @@
 
 use crate::browser::navigation::actions::close_overlay;
 use crate::browser::platform::context::{store, use_app_context};
-use crate::browser::play::planning::use_planned;
+use crate::browser::play::planning::{use_planned, use_planned_part};
 use crate::browser::play::run::use_run;
 use crate::browser::teach::steps::stops::{Edit, StopsEditor};
 use crate::browser::widgets::copy_field::{embed_snippets, link_field};
@@ -53,12 +53,14 @@ struct PlannedStoryProps {
 
 #[component]
 fn PlannedStory(PlannedStoryProps { story, first_draft }: &PlannedStoryProps) -> Html {
-    let StoryProps { layout, has_controls } = *story;
     let cx = use_app_context();
     let run = use_run();
     let draft = use_state(|| first_draft.clone());
     let link = draft.as_ref().ok().map(|slide| slide["link"].clone());
-    let outline = use_memo(link, |_| Outline::of(&*(*draft).clone()?).map(Rc::new));
+    let outline = use_planned_part(link, {
+        let slide = (*draft).clone();
+        move || Outline::of(&*slide.clone()?).map(Rc::new)
+    });
     let edit_error = use_state(|| None);
     let on_edit = Callback::from({
         let (draft, edit_error) = (draft.setter(), edit_error.setter());
@@ -69,6 +71,10 @@ fn PlannedStory(PlannedStoryProps { story, first_draft }: &PlannedStoryProps) ->
             draft.set(Ok(slide));
         }
     });
+    let outline = match outline {
+        Ok(outline) => outline,
+        Err(progress) => return progress,
+    };
     let (slide, outline) = match (&*draft, &*outline) {
         (Ok(slide), Ok(outline)) => (slide.clone(), outline.clone()),
         (Err(error), _) | (_, Err(error)) => return refusal(error),
@@ -95,11 +101,27 @@ fn PlannedStory(PlannedStoryProps { story, first_draft }: &PlannedStoryProps) ->
                 <StopsEditor slide={slide.clone()} outline={outline.clone()} on_edit={on_edit.clone()} />
             }
             { for edit_error.iter().map(refusal) }
-            { match story::embed(&slide, story::of_slide(&slide, &outline)) {
-                Ok(embed) => code(Embed { has_controls, ..embed }, layout),
-                Err(error) => refusal(&error),
-            } }
+            <Code story={story.clone()} {slide} {outline} />
         </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct CodeProps {
+    story: StoryProps,
+    slide: Rc<Value>,
+    outline: Rc<Outline>,
+}
+
+/// Renders the code for the story, once its still picture has been drawn.
+#[component]
+fn Code(props: &CodeProps) -> Html {
+    let CodeProps { story: StoryProps { layout, has_controls }, slide, outline } = props.clone();
+    let embed = use_planned_part(slide.clone(), move || story::embed(&slide, story::of_slide(&slide, &outline)));
+    match embed.as_deref() {
+        Ok(Ok(embed)) => code(Embed { has_controls, ..embed.clone() }, layout),
+        Ok(Err(error)) => refusal(error),
+        Err(progress) => progress.clone(),
     }
 }
 

@@ -7,6 +7,7 @@ use super::list::PartList;
 use super::stops::{Edit, StopsEditor};
 use crate::browser::library::drafts::{Key, edit_draft};
 use crate::browser::platform::context::AppContext;
+use crate::browser::play::planning::{Operation, use_planned_part, use_planner};
 use crate::browser::teach::actions::steps::add_part;
 use crate::browser::teach::draft_field::{Choice, fields};
 use consensus_engine::learning::PlainSlide;
@@ -49,7 +50,10 @@ pub(super) fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) 
     let key = *draft;
     let entry = slide::slides(file).get(*index).unwrap_or(&Value::Null);
     let link = SlideFile::read(entry).link;
-    let outline = use_memo(link.clone(), |_| Outline::of(entry).map(Rc::new));
+    let outline = use_planned_part(link.clone(), {
+        let entry = entry.clone();
+        move || Outline::of(&entry).map(Rc::new)
+    });
     let edit_error = use_state(|| None);
     let on_edit = Callback::from({
         let json_pointer = format!("/scenarios/{index}");
@@ -61,19 +65,24 @@ pub(super) fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) 
         }
     });
     let replace: ReplaceSlide = on_edit.reform(Edit::from);
+    let (plan_slide, progress) = use_planner(replace.clone());
     if PlainSlide::resembles(entry) {
         return plain_form(key, file, *index, &replace);
     }
-    let content = match &*outline {
+    let content = match outline.as_deref() {
         // The entry is a bare run. It must be converted to a slide with a caption before it can have stops.
         _ if link.is_none() => {
             let entry = entry.clone();
-            let onclick = replace.reform(move |_| slide::with_caption(&entry));
-            html! { <button type="button" class="tool" {onclick}>{ words::GIVE_CAPTION }</button> }
+            let onclick = plan_slide.reform(move |_| -> Operation<_> {
+                let entry = entry.clone();
+                Box::new(move || slide::with_caption(&entry))
+            });
+            html! { <><button type="button" class="tool" {onclick}>{ words::GIVE_CAPTION }</button>{ progress }</> }
         }
-        Err(error) => html! { <p class="alarm">{ error.to_string() }</p> },
-        Ok(outline) if outline.beginnings.is_empty() => html! {},
-        Ok(outline) => html! { <StopsEditor slide={Rc::new(entry.clone())} outline={outline.clone()} {on_edit} /> },
+        Err(progress) => progress.clone(),
+        Ok(Err(error)) => html! { <p class="alarm">{ error.to_string() }</p> },
+        Ok(Ok(outline)) if outline.beginnings.is_empty() => html! {},
+        Ok(Ok(outline)) => html! { <StopsEditor slide={Rc::new(entry.clone())} outline={outline.clone()} {on_edit} /> },
     };
     html! {
         <div class="step-form">

@@ -1,6 +1,7 @@
 //! The editor for where a slide or a shared story begins, the beats at which it stops, and their texts.
 
 use crate::browser::play::figure::svg_data_url;
+use crate::browser::play::planning::{Operation, use_planned_part, use_planner};
 use crate::browser::teach::draft_field::Choice;
 use crate::browser::widgets::field::{Content, TextField};
 use consensus_engine::learning::deck::{Narration, Stop};
@@ -35,6 +36,7 @@ pub(crate) struct StopsEditorProps {
 pub(crate) fn StopsEditor(StopsEditorProps { slide, outline, on_edit }: &StopsEditorProps) -> Html {
     // The preview counts the beginning as 0, and the stops from 1.
     let previewed = use_state_eq(|| 0_usize);
+    let (plan_edit, progress) = use_planner(on_edit.clone());
     let stops = outline.stops(slide);
     let row = |(index, point): (usize, &Point)| {
         let stop = stops.get(index).copied().flatten();
@@ -53,13 +55,17 @@ pub(crate) fn StopsEditor(StopsEditorProps { slide, outline, on_edit }: &StopsEd
     };
     let beginnings = Vec::from_iter(outline.beginnings.iter().map(|point| point.label.clone()));
     let beginning = outline.beginnings.partition_point(|point| point.event < outline.beginning);
-    let begin = on_edit.reform({
+    let begin = plan_edit.reform({
         let (outline, slide) = (outline.clone(), slide.clone());
-        move |index: usize| slide::beginning_at(&slide, outline.beginnings[index].event).into()
+        move |index: usize| -> Operation<Edit> {
+            let (slide, event) = (slide.clone(), outline.beginnings[index].event);
+            Box::new(move || slide::beginning_at(&slide, event).into())
+        }
     });
     html! {
         <>
             <Choice label={words::BEGINS} options={beginnings} chosen={beginning} choose={begin} />
+            { progress }
             <div class="stops-editor">
                 <fieldset class="slide-stops">
                     <legend>{ words::STOPS }</legend>
@@ -106,14 +112,16 @@ fn Preview(PreviewProps { slide, outline, index, show }: &PreviewProps) -> Html 
     let last = stops.len() - 1;
     let index = last.min(*index);
     let Stop { event, text, .. } = &stops[index];
-    let picture = use_memo((slide["link"].clone(), *event), |(_, event)| {
-        story::picture(slide, *event).map(|svg| AttrValue::from(svg_data_url(&svg)))
+    let picture = use_planned_part((slide["link"].clone(), *event), {
+        let (slide, event) = (slide.clone(), *event);
+        move || story::picture(&slide, event).map(|svg| AttrValue::from(svg_data_url(&svg)))
     });
     html! {
         <figure class="stop-preview" aria-label={words::PREVIEW}>
-            { match &*picture {
-                Ok(source) => html! { <img alt={words::PREVIEW} src={source} /> },
-                Err(error) => html! { <p class="soft">{ error.to_string() }</p> },
+            { match picture.as_deref() {
+                Ok(Ok(source)) => html! { <img alt={words::PREVIEW} src={source} /> },
+                Ok(Err(error)) => html! { <p class="soft">{ error.to_string() }</p> },
+                Err(progress) => progress.clone(),
             } }
             <figcaption>
                 <button type="button" class="icon" aria-label={words::PREVIOUS_STOP}

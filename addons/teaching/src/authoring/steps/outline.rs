@@ -6,8 +6,9 @@ use consensus_engine::learning::deck::Stop;
 use consensus_engine::session::Session;
 use consensus_narration::beats::latest::{exact_beat, is_after_action_by_hand};
 use consensus_narration::beats::{self, Beat, BeatClaim, Story};
-use consensus_simulation::scenario::{Intervention, Recording, RecordingError, Scheduler, link};
+use consensus_simulation::scenario::{Intervention, Recording, RecordingError, Scheduler, Verb, link};
 use consensus_simulation::simulation::World;
+use consensus_simulation::simulation::budget::{self, Work};
 use consensus_views::english;
 use serde_json::{Value, json};
 use std::mem::discriminant;
@@ -101,6 +102,27 @@ pub(super) fn new_stop(stop: StopFile) -> Value {
     json
 }
 
+/// The narration of a run from its cursor to its last intervention, which can be far ahead.
+#[derive(Clone)]
+struct Narrating {
+    recording: Recording,
+    story: Story,
+}
+
+impl Work for Narrating {
+    fn step(&mut self) -> bool {
+        Some(self.events()) < self.total_events() && self.story.advance()
+    }
+
+    fn events(&self) -> u32 {
+        self.story.events_read()
+    }
+
+    fn total_events(&self) -> Option<u32> {
+        self.recording.interventions.last().map(|intervention| intervention.event as u32)
+    }
+}
+
 /// The beats around the beginning of a slide.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outline {
@@ -122,7 +144,7 @@ impl Outline {
         }
         let session = Session::open(recording)?;
         let stops = Vec::from_iter(SlideFile::read(slide).stops.iter().map(StopFile::read));
-        let mut beats = Outline::later_beats(&session, stops.last().copied());
+        let mut beats = Outline::later_beats(&session, &stops);
         for (events, action) in Outline::actions_by_hand(&session) {
             beats.retain(|point| !events.contains(&(point.event - 1)) || stops.contains(&point.stop()));
             beats.insert(beats.partition_point(|point| point.stop() < action.stop()), action);
@@ -152,6 +174,11 @@ impl Outline {
 
     /// Returns a point for each later action of a user who delivers by hand, with the events that the action has caused.
     fn actions_by_hand(session: &Session) -> Vec<(Range<u32>, Point)> {
+        let takes_over = session.interventions().iter().any(|intervention| intervention.action.takes_over());
+        let suspends = session.scenario().script.iter().any(|step| step.verb == Verb::Suspend);
+        if !takes_over && !suspends && session.scenario().network.scheduler != Scheduler::Manual {
+            return Vec::new();
+        }
         let beginning = session.world().events();
         let mut copy = session.clone();
         let mut later = session.interventions().iter().filter(|action| action.event >= beginning.into()).peekable();
@@ -173,22 +200,28 @@ impl Outline {
         points
     }
 
-    /// Returns the beats after the cursor, at least as far as `last_stop` and the last intervention.
-    fn later_beats(session: &Session, last_stop: Option<StopFile>) -> Vec<Point> {
+    /// Returns the beats after the cursor, at least as far as the last stop and the last intervention. Of a long series
+    /// of beats that are neither important nor stops, it returns only the first ones.
+    fn later_beats(session: &Session, stops: &[StopFile]) -> Vec<Point> {
         let beginning = session.world().events();
         let last_action = session.interventions().last().map(|intervention| intervention.event as u32 + 1);
-        let last_needed = last_stop.max(last_action.map(|event| StopFile { event, beat: FIRST_BEAT }));
+        let last_needed = stops.last().copied().max(last_action.map(|event| StopFile { event, beat: FIRST_BEAT }));
         // A script under the manual scheduler has chosen every step.
         let is_scripted = session.world().network().manual();
-        let mut narration = Story::new(session, beginning..u32::MAX);
+        let narrating = Narrating { recording: session.recording(), story: Story::new(session, beginning..u32::MAX) };
+        let is_same = |one: &Narrating, other: &Narrating| one.recording == other.recording;
+        // The result of an interrupted operation is discarded.
+        let Ok(Narrating { story: mut narration, .. }) = budget::finish(narrating, is_same) else { return Vec::new() };
         let mut beats: Vec<Point> = Vec::new();
         let mut last_important = None;
         let mut optional_beats = 0;
+        let mut previous = None;
+        let mut series_len = 0;
         for index in 0.. {
             // A beat is identified by its last event, and its number among the beats that end there.
             let Some((event, number)) = narration.name_of(index) else { break };
             let beat = &narration.known()[index];
-            let is_optional = beats.last().map(Point::stop) >= last_needed;
+            let is_optional = previous >= last_needed;
             optional_beats += usize::from(is_optional);
             if is_optional && (optional_beats > MAX_LATER_BEATS || beat.repeats) {
                 break;
@@ -201,7 +234,13 @@ impl Outline {
             if is_important {
                 last_important = Some(beat.claim.clone());
             }
-            beats.push(Point { is_important, ..Point::of(beat, number, narration.time(event - 1)) });
+            let name = StopFile { event, beat: number };
+            let has_stop = stops.iter().any(|stop| previous < Some(*stop) && *stop <= name);
+            previous = Some(name);
+            series_len = if is_important || has_stop { 0 } else { series_len + 1 };
+            if series_len <= MAX_LATER_BEATS {
+                beats.push(Point { is_important, ..Point::of(beat, number, narration.time(event - 1)) });
+            }
         }
         beats
     }

@@ -78,35 +78,35 @@ impl Monitor {
         use ProblemMonitor::{Broadcast, Consensus, Replication};
         let findings = &mut self.findings;
         findings.now = *moment;
-        match (*observation, &mut self.problem) {
-            (Observation::Fact { node, fact }, _) => self.on_fact(node, fact),
-            (Observation::Delivered { node, position, command, repeat }, problem) => match problem {
+        match (observation, &mut self.problem) {
+            (&Observation::Fact { node, fact }, _) => self.on_fact(node, fact),
+            (&Observation::Delivered { node, position, command, repeat }, problem) => match problem {
                 Consensus(consensus) => consensus.on_delivery(findings, node, command),
                 Broadcast(broadcast) => broadcast.on_delivery(findings, node, command),
                 Replication(replication) => replication.on_delivery(findings, node, position, command, repeat),
             },
-            (Observation::Request { node, command }, problem) => match problem {
+            (&Observation::Request { node, command }, problem) => match problem {
                 Consensus(consensus) => consensus.on_request(moment, node, command),
                 Broadcast(broadcast) => broadcast.on_request(findings, node, command),
                 Replication(replication) => replication.on_request(moment, node, command),
             },
-            (Observation::Resumed { node }, problem) => match problem {
+            (&Observation::Resumed { node }, problem) => match problem {
                 Consensus(consensus) => consensus.on_resume(moment, node),
                 Broadcast(broadcast) => broadcast.on_resume(moment, node),
                 Replication(replication) => replication.on_resume(moment, node),
             },
-            (Observation::Crashed { node }, _) => self.on_crash(node),
-            (Observation::Restarted { node, disk_lost }, _) => self.on_restart(moment, node, disk_lost),
-            (Observation::Invoked { client, serial, operation }, Replication(replication)) => {
+            (&Observation::Crashed { node }, _) => self.on_crash(node),
+            (&Observation::Restarted { node, disk_lost }, _) => self.on_restart(moment, node, disk_lost),
+            (&Observation::Invoked { client, serial, operation }, Replication(replication)) => {
                 replication.invoked(client, serial, operation)
             }
-            (Observation::Returned { client, serial, reply }, Replication(replication)) => {
+            (&Observation::Returned { client, serial, reply }, Replication(replication)) => {
                 replication.returned(findings, client, serial, reply)
             }
-            (Observation::GaveUp { client, serial }, Replication(replication)) => {
+            (&Observation::GaveUp { client, serial }, Replication(replication)) => {
                 replication.on_give_up(client, serial)
             }
-            (Observation::SnapshotInstalled { node, from }, Replication(replication)) => {
+            (&Observation::SnapshotInstalled { node, from }, Replication(replication)) => {
                 replication.on_snapshot(node, from.position)
             }
             // Only a replicated log has operations and snapshots.

@@ -158,6 +158,7 @@ impl World {
             _ => action.as_verb(self).map_or(action, Action::Step),
         };
         let resolved = match &action {
+            Action::Step(Verb::Suspend | Verb::HandBack) => None,
             Action::Step(verb) => self.resolve_roles(verb).ok().filter(|verb| self.applies(verb)),
             _ => None,
         };
