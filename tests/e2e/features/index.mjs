@@ -83,7 +83,7 @@ const VIEWS = {
 const CHANGES = {
   "crash and undo": click("#node-1", "Crash", ".undo"),
   "take over": inTurn((page) => page.keyboard.press(","), click("#take-over", "#deliver-round")),
-  "dial and undo": inTurn(click("#dials"), slide("#dial-timeout", 0.7), (page) => page.locator(".undo:not([aria-busy=true] *)").first().waitFor(), click(".undo")),
+  "dial and undo": inTurn(click("#dials"), slide("input:is(#dial-delay, #dial-timeout) >> nth=-1", 0.7), (page) => page.locator(".undo:not([aria-busy=true] *)").first().waitFor(), click(".undo")),
   "delay chart": click("#dials", "#how-slow"),
   "lanes": inTurn(click("#more", "#compare"), playFor(1000)),
   "replay in another protocol": click("#node-1", "Crash", "#protocol", "#protocol-raft", "#replay-faults"),
@@ -128,6 +128,7 @@ for (const scale of [1, 10]) {
   for (const [kind, run] of Object.entries(RUNS)) {
     const [name, link] = [`${kind} × ${scale}`, linkOf(run, scale)];
     await timeRunOnPage(name, link);
+    await report(`page: embed, ${name}`, onOwnPage("?view=embed", goTo(link)));
     await timeRunInScript(name, link);
     await report(`command: run, ${name}`, () => onCommandLine(["run", link, "--brief"]));
     await report(`command: figure, ${name}`, () => onCommandLine(["export", link, "--figure", "spacetime"]));
