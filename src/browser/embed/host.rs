@@ -15,7 +15,7 @@ use crate::browser::platform::context::AppContext;
 use crate::browser::platform::parts::Part;
 use crate::browser::platform::preferences::{Preferences, Theme};
 use crate::browser::platform::{dom, files};
-use crate::browser::play::actions::planning::{change_when_planned, defer, plan_few_events};
+use crate::browser::play::actions::planning::{change_when_planned, defer, plan_run};
 use crate::browser::play::actions::screens::{open_link_when_planned, run_link, start_scenario};
 use crate::browser::play::playback::Playback;
 use crate::browser::play::print;
@@ -336,7 +336,7 @@ impl Remote {
                 true
             }
             (_, Pane::Stage | Pane::Diagram) if state.has_run() && state.activity().is_none() => {
-                let Some(planning) = plan_few_events(&self.cx, move_player) else {
+                let Some(planning) = plan_run(&self.cx, move_player) else {
                     return Playback::of(&self.cx).change(move_player);
                 };
                 defer(&self.cx, planning, move |cx| _ = Playback::of(cx).change(move_player));

@@ -172,7 +172,8 @@ fn Page(properties: &AppProps) -> Html {
                     <playback_bar::PlaybackBar {embed} />
                 }
                 if let Some(DeferredAction { job, resume }) = &play.deferred {
-                    <aside class="deferred">
+                    // Until an embed has opened its content, the player still has the opening run.
+                    <aside class={classes!("deferred", (embed && state.item.is_none()).then_some("covers"))}>
                         { planning::progress(job, resume.clone(), cx.on(cancel_planning)) }
                     </aside>
                 } else if let Some(events) = play.replayed_events {

@@ -5,7 +5,7 @@ use consensus_narration::headline::{Suggestion, Try};
 use consensus_presentation::network_panel::chart::TimingChart;
 use consensus_presentation::network_panel::sweep::{Outcome, Sweep};
 use consensus_presentation::network_panel::{Failover, Turn, Unavailable, chart_words};
-use consensus_presentation::player::{Player, changes, dials, end_drag, turn_dial};
+use consensus_presentation::player::{Player, begin_turn, changes, dials, end_drag, is_replaying_dial, turn_dial};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel, growing_timeouts};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Lateness, Model, Scenario, Verb, link};
@@ -58,6 +58,21 @@ fn a_slow_network_stalls_the_log_and_longer_or_growing_timeouts_revive_it() {
         assert!(play(&mut player, 10) > 5, "{remedy:?}");
         assert!(chart(&player).timeouts.last().unwrap().max >= 1_200_000);
     }
+}
+
+#[test]
+fn a_long_replay_reports_its_progress_and_can_be_cancelled() {
+    let mut player = opening();
+    play(&mut player, 400);
+    let (before, timeout) = (hash(&player), dials(&player).timeout.unwrap().value);
+    begin_turn(&mut player, Turn::Timeout(2000)).unwrap();
+    assert!(changes::continue_replay(&mut player));
+    assert!(changes::replayed_events(&player) > Some(10_000));
+    assert!(is_replaying_dial(&player, Turn::Timeout(1000)) && !is_replaying_dial(&player, Turn::Loss(10)));
+
+    changes::cancel_replay(&mut player);
+    assert_eq!(changes::replayed_events(&player), None);
+    assert_eq!((hash(&player), dials(&player).timeout.unwrap().value), (before, timeout));
 }
 
 #[test]

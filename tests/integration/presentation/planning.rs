@@ -2,6 +2,7 @@
 
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Options, Request};
+use consensus_narration::beats::Story;
 use consensus_presentation::player::Planning;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::diagnosis::stall::Stall;
@@ -106,6 +107,17 @@ fn the_outline_of_a_story_with_a_late_action_is_planned() {
     assert!(beats.iter().any(|point| point.event == 9001));
     assert!(beats.len() < 200, "{} beats are too many to choose from", beats.len());
     assert_plannable(move || Outline::of(&slide).unwrap());
+}
+
+#[test]
+fn a_beat_long_before_the_next_action_is_planned() {
+    let session = Session::open(changed_run(Some(100))).unwrap();
+    let script = session.scenario().script[1..].to_vec();
+    let session =
+        Session::open(Recording { scenario: Scenario { script, ..long_run() }, ..session.recording() }).unwrap();
+    assert_plannable(move || {
+        Story::new(&session, 1000..u32::MAX).get(0).map(|beat| (beat.events.clone(), beat.title()))
+    });
 }
 
 #[test]

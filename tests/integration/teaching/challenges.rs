@@ -227,6 +227,14 @@ fn actions_before_the_mark_become_part_of_the_scenario() {
 }
 
 #[test]
+fn a_very_long_run_is_rejected_with_the_limit() {
+    let mut run = without_a_quorum().recording();
+    run.cursor = Some(100_001);
+    let error = challenge::from_run(&run, None, 0).err().unwrap();
+    assert!(error.to_string().contains("at most 100,000 events"), "{error}");
+}
+
+#[test]
 fn the_faults_of_a_shipped_scenario_become_the_solution() {
     let (mut made, mut goals, mut not_reproduced) = (0, BTreeSet::new(), Vec::new());
     for shipped in library::all().chain(library::BUGS) {

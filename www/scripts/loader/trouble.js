@@ -69,7 +69,7 @@ export function startFiles() {
  */
 export async function explain(known, error) {
   const reason = known ?? missingFeature() ?? (await hostTrouble());
-  const unknown = `${error ? `The browser says: “${error}”. ` : ""}Reload the page.`;
+  const unknown = `${error ? `The browser says: “${error}” ` : ""}Reload the page.`;
   const sentence = document.createElement("p");
   sentence.className = "cannot-start";
   sentence.setAttribute("role", "alert");

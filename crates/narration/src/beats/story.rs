@@ -11,6 +11,7 @@ use super::reader::Reader;
 use super::selection::{Context, Selection};
 use consensus_engine::session::Session;
 use consensus_simulation::scenario::{Scheduler, Verb};
+use consensus_simulation::simulation::budget::{self, Work};
 use consensus_views::state::run;
 use std::ops::Range;
 use std::rc::Rc;
@@ -30,6 +31,8 @@ const LOOKAHEAD_DIVISOR: u32 = 8;
 const MAX_EMPTY_SEGMENTS: u32 = 10;
 /// The number of events that one call of [`Story::advance`] reads at most, besides a segment's lookahead.
 const EVENTS_PER_STEP: u32 = 256;
+/// The number of events that [`Story::get`] reads before it asks whether its [budget] allows more.
+const UNBUDGETED_EVENTS: u32 = 2 * MAX_SEGMENT_EVENTS;
 /// A script with more proposals and timeouts than this is not narrated in full.
 const MAX_NARRATED_SCRIPT_STEPS: usize = 16;
 
@@ -133,7 +136,12 @@ impl Story {
 
     /// Returns the beat at `index`, and computes it if necessary.
     pub fn get(&mut self, index: usize) -> Option<&Beat> {
-        while self.beats.len() <= index && self.advance() {}
+        let unbudgeted_end = self.events_read() + UNBUDGETED_EVENTS;
+        while self.beats.len() <= index && self.advance() {
+            if self.beats.len() <= index && self.events_read() >= unbudgeted_end {
+                *self = LongReading::finish(self, index);
+            }
+        }
         self.beats.get(index)
     }
 
@@ -285,6 +293,39 @@ impl Story {
             self.reader_finished = !Rc::make_mut(&mut self.reader).read();
         }
         !self.reader_finished
+    }
+}
+
+/// The reading of a story up to the beat at `index`, which can be interrupted.
+#[derive(Clone)]
+struct LongReading {
+    story: Story,
+    index: usize,
+    /// The hash of the trace when the reading began.
+    start_hash: u64,
+}
+
+impl LongReading {
+    /// Returns `story` with the beat at `index`, if it has one. An interrupted story ends early.
+    fn finish(story: &Story, index: usize) -> Story {
+        let reading = LongReading { story: story.clone(), index, start_hash: story.reader.world().trace().hash() };
+        let key = |LongReading { story, index, start_hash }: &LongReading| {
+            (story.events.clone(), story.interventions, *index, *start_hash)
+        };
+        match budget::finish(reading, |one, other| key(one) == key(other)) {
+            Ok(reading) => reading.story,
+            Err(reading) => Story { is_complete: true, ..reading.story },
+        }
+    }
+}
+
+impl Work for LongReading {
+    fn step(&mut self) -> bool {
+        self.story.beats.len() <= self.index && self.story.advance()
+    }
+
+    fn events(&self) -> u32 {
+        self.story.events_read()
     }
 }
 

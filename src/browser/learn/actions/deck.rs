@@ -15,7 +15,7 @@ use crate::browser::navigation::router::{OpenScreen, navigate, open_link, shown_
 use crate::browser::navigation::state::{Screen, ScreenState};
 use crate::browser::platform::context::AppContext;
 use crate::browser::platform::{dom, storage};
-use crate::browser::play::actions::planning::{defer, plan_few_events, plan_link};
+use crate::browser::play::actions::planning::{defer, plan_link, plan_run};
 use crate::browser::play::actions::screens::{run_link, set_screen, show_run, visit_with};
 use crate::browser::play::playback::Playback;
 use crate::route::{Pane, Route};
@@ -41,7 +41,7 @@ pub(crate) enum Direction {
 pub(crate) fn next_beat(cx: &AppContext) {
     let slide = current_slide(cx);
     let play = if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat };
-    if let Some(planning) = plan_few_events(cx, play) {
+    if let Some(planning) = plan_run(cx, play) {
         return defer(cx, planning, next_beat);
     }
     let has_moved = !shows_plain_slide(cx) && Playback::of(cx).change(play);
@@ -85,7 +85,7 @@ fn conclude_narration(cx: &AppContext) -> String {
 
 /// Goes to the previous beat, or to the end of the previous slide. Shows a notice if there is neither.
 pub(crate) fn previous_beat(cx: &AppContext) {
-    if let Some(planning) = plan_few_events(cx, Player::previous_beat) {
+    if let Some(planning) = plan_run(cx, Player::previous_beat) {
         return defer(cx, planning, previous_beat);
     }
     let slide = current_slide(cx);

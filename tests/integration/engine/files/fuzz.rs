@@ -32,6 +32,11 @@ fn text_survives_each_encoding_and_mutated_bytes_give_plain_text_or_an_error() {
 }
 
 #[test]
+fn a_signature_is_found_after_several_byte_order_marks() {
+    assert_eq!(input::text("\u{feff}\u{feff}PK\u{3}\u{4}".as_bytes()), Err(input::FileError::Zip));
+}
+
+#[test]
 fn a_changed_wrapping_gives_the_same_run_or_none() {
     let wrappings = links::wrappings();
     let pieces = ["", " ", "\n", "%", "%2", "-2D", "#v2.", "%23v1.", "*v", "_", "&", "://", "é", "<wbr>", "=\n"];

@@ -25,6 +25,9 @@ pub enum ChallengeError {
     /// The solution is missing or cannot be played.
     #[error(transparent)]
     Solution(#[from] SolutionError),
+    /// The run has more events than a challenge may replay.
+    #[error("{}", words::too_many_events(*.max_events))]
+    LongRun { max_events: u32 },
     /// No move after the takeover has an effect.
     #[error("{}", words::NO_MOVE)]
     NoMoves,

@@ -65,7 +65,7 @@ pub fn from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draf
     };
     let first_attempt = with_takeover(takeover);
     let is_chosen_by_lecturer = takeover.is_some() || !run.interventions.is_empty();
-    if is_chosen_by_lecturer {
+    if is_chosen_by_lecturer || matches!(first_attempt, Err(ChallengeError::LongRun { .. })) {
         return first_attempt;
     }
     let reproduces_run = first_attempt.as_ref().is_ok_and(|draft| not_repeated(draft).is_none());

@@ -24,6 +24,9 @@ const MAX_FOLLOW_UP_US: u64 = 60_000_000;
 /// The maximum number of events after the last move. It bounds the cost of marking, which replays each student's run.
 const MAX_FOLLOW_UP_EVENTS: u32 = 50_000;
 
+/// The maximum length of the lecturer's run. The editor, each student and the marking replay it many times.
+const MAX_RUN_EVENTS: u32 = 100_000;
+
 /// A run that has been split at the takeover.
 pub(super) struct SplitRun {
     pub scenario: Scenario,
@@ -80,6 +83,9 @@ fn number_duplicates(moments: &[Takeover]) -> Vec<Takeover> {
 /// Splits `run` after `takeover` events, by default before the first move. If the lecturer made no move after that
 /// point, the script's remaining faults become the solution.
 pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitRun, ChallengeError> {
+    if run.cursor > Some(MAX_RUN_EVENTS.into()) {
+        return Err(ChallengeError::LongRun { max_events: MAX_RUN_EVENTS });
+    }
     let takeover = match takeover {
         Some(event) => event,
         None => first_move(run)?,

@@ -268,3 +268,8 @@ fn truncate(text: &str, max_chars: usize) -> String {
 pub fn step_in(step: &Step, scenario: &Scenario) -> Option<String> {
     instruction(&step.verb, scenario).map(|description| with_time(step, description))
 }
+
+pub(super) fn too_many_events(max_events: u32) -> String {
+    let max_events = english::thousands(max_events as usize);
+    format!("A challenge is made from a run of at most {max_events} events. Start again, and make your moves sooner.")
+}

@@ -8,6 +8,9 @@ use crate::scenario::bounds;
 /// A shorter run is never ended, because something else must have filled the memory.
 const MIN_EVENTS: u32 = 20_000;
 
+/// The percentage of the limit from which few checkpoints are kept.
+const SCARCE_PERCENT: usize = 75;
+
 /// What a run has to do after the memory has grown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Saving {
@@ -24,11 +27,15 @@ impl Saving {
         match 100 * megabytes / bounds::MEMORY_MB {
             _ if events < MIN_EVENTS => None,
             ..60 => None,
-            60..75 => Some(Saving::Checkpoints(24)),
-            75..90 => Some(Saving::Checkpoints(6)),
+            60..SCARCE_PERCENT => Some(Saving::Checkpoints(24)),
+            SCARCE_PERCENT..90 => Some(Saving::Checkpoints(6)),
             90.. => Some(Saving::End),
         }
     }
+}
+
+pub(super) fn is_scarce() -> bool {
+    100 * megabytes() / bounds::MEMORY_MB >= SCARCE_PERCENT
 }
 
 /// Returns the size of the program's memory, in MB, or 0 outside WebAssembly.

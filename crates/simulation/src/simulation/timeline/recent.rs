@@ -2,6 +2,7 @@
 //!
 //! The checkpoints of a long run are far apart, but one picture of it needs several nearby moments.
 
+use super::memory;
 use crate::scenario::{Intervention, bounds};
 use crate::simulation::World;
 use std::cell::RefCell;
@@ -35,7 +36,9 @@ impl RecentWorlds {
         }
         let mut worlds = self.0.borrow_mut();
         let messages = |worlds: &VecDeque<Rc<World>>| worlds.iter().map(|world| world.traffic.slots()).sum::<usize>();
-        while worlds.len() >= MAX_WORLDS || messages(&worlds) > bounds::MESSAGES_IN_FLIGHT {
+        // A replayed world may share little with the run, for example after a node has rebuilt its log.
+        let max_worlds = if memory::is_scarce() { 1 } else { MAX_WORLDS };
+        while worlds.len() >= max_worlds || messages(&worlds) > bounds::MESSAGES_IN_FLIGHT {
             worlds.pop_front();
         }
         worlds.push_back(Rc::new(world.clone()));
