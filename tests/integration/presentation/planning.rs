@@ -96,7 +96,7 @@ fn experiments_storyboards_and_replayed_faults_are_planned() {
 
 /// Returns [`long_run`] with a crash by the user after 9,000 events.
 fn changed_run(cursor: Option<u64>) -> Recording {
-    let crash = Intervention { event: 9000, action: Action::Step(Verb::Crash { node: NodeId(3) }) };
+    let crash = Intervention { event: 9000, action: Action::Step(Verb::Crash { node: NodeId(1) }) };
     Recording { interventions: vec![crash], cursor, ..Recording::new(long_run()) }
 }
 

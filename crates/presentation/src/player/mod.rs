@@ -529,7 +529,7 @@ impl Player {
         let shown = self.shown();
         // Without a time, a link opens at its last event, or at the scenario's opening time if that is later.
         let latest = shown.max(recording.scenario.opens_at_us.unwrap_or(0));
-        let needs_time = self.lanes.is_some() || (recording.cursor.is_some() && latest > self.session.world().now());
+        let needs_time = self.lanes.is_some() || latest > self.session.world().now();
         Recording {
             left_at_us: needs_time.then_some(shown),
             side_by_side: self.side_by_side().cloned(),
