@@ -92,7 +92,7 @@ test("a command, a speed and a click wait for their code, and then all take effe
   await page.keyboard.press("Enter");
   await page.locator("#speed").evaluate((menu) => menu.addEventListener("change", () => (window.hasSpeedArrived = true)));
   await speed(page, "Real time");
-  await page.locator("#scrub").dispatchEvent("change");
+  await page.evaluate(() => document.body.appendChild(document.createElement("select")).dispatchEvent(new Event("change")));
   await page.getByText("Still loading").waitFor();
   await button(page, "Crash the leader").click();
   assert.equal(await page.locator(".stage .name").getByText(/7/).count(), 0);

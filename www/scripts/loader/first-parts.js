@@ -5,8 +5,8 @@ import { PART } from "./names.mjs";
 export function lastPartForStart() {
   // The page may have reloaded because it lacked a part.
   if (isReload()) return PART.rest;
-  // Even reading a position, a challenge or an address that a mail has escaped can need the last part.
-  if (!/^(#v\d|$)/.test(location.hash) || /challenge=|&amp;|%23/.test(location.search)) return PART.rest;
+  // Even reading a position, a challenge, the visitor's own slides or an address that a mail has escaped can need the last part.
+  if (!/^(#v\d|$)/.test(location.hash) || /challenge=|deck=(&|$)|&amp;|%23/.test(location.search)) return PART.rest;
   if (/[?&]deck=/.test(location.search)) return PART.embeds;
   if (/[?&]lessons?=/.test(location.search)) return PART.lessons;
   // The first part cannot even decode a link.

@@ -50,8 +50,8 @@ function requiredPart(event) {
   const key = target.closest("form.command, select") ? "" : plainKey(event);
   if (key === "?" || (key === "/" && !isEmbed)) return PART.rest;
   if (!RUN_KEYS.test(key)) return PART.first;
-  // After the last step of a lesson comes the list of lessons.
-  return document.querySelector(".lesson") ? anyScreen : PART.embeds;
+  // After the last step of a lesson comes the list of lessons, and the next slide can show anything.
+  return document.querySelector(".lesson, .deck") ? anyScreen : PART.embeds;
 }
 
 /**
