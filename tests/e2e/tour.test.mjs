@@ -77,7 +77,7 @@ test("a link leads from the lessons to the chapter, whose first figure runs", as
   const page = await open(stage, { reducedMotion: "reduce" });
   t.after(() => page.context().close());
   await choose(page, "Lessons");
-  await page.locator("a[href='notes/']").click();
+  await anchor(page, "Or read it as one chapter").click();
   await headline(page, /^Consensus and total order broadcast$/);
   const figure = elements(page).first();
   await headline(await frameOf(figure), /^One seat, sold twice$/);

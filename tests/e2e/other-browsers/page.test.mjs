@@ -68,7 +68,11 @@ for (const [name, settings] of Object.entries(BROWSERS)) {
       t.diagnostic(`${name} ${browser.version}`);
       await browser.go(host.url);
       await crashTheLeader();
-      assert.equal(await browser.evaluate(() => getComputedStyle(document.querySelector(".link")).textDecorationLine), "underline");
+      const decoration = await browser.evaluate(() => {
+        const link = document.querySelector("main").appendChild(Object.assign(document.createElement("button"), { className: "link" }));
+        return getComputedStyle(link).textDecorationLine;
+      });
+      assert.equal(decoration, "underline");
     });
 
     test("the golden recordings give their hashes", async () => {
