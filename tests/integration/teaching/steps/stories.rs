@@ -4,7 +4,7 @@ use super::lecturer::{at_some_moment, player};
 use consensus_presentation::player::{Player, before_first_action, changes};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::narration::{SharedStory, Stop};
-use consensus_simulation::scenario::{Action, Recording, Verb, library, link};
+use consensus_simulation::scenario::{Action, Intervention, Recording, Verb, library, link};
 use consensus_teaching::authoring::steps::outline::Outline;
 use consensus_teaching::authoring::steps::{slide, story};
 use consensus_teaching::embed_code::Embed;
@@ -108,6 +108,15 @@ fn each_step_by_hand_is_a_stop_with_the_picture_and_the_title_that_its_author_sa
         assert!(reader.view().headline.detail.starts_with(&author.view().headline.title));
     }
     assert!(!reader.next_stop());
+}
+
+#[test]
+fn the_story_of_distant_actions_begins_near_the_last_one() {
+    let crash = |event, node| Intervention { event, action: Action::Step(Verb::Crash { node: NodeId(node) }) };
+    let interventions = vec![crash(600, 0), crash(110_000, 1)];
+    let author = open(Recording { interventions, cursor: Some(110_500), ..Recording::new(setup::opening()) });
+    let (story, _) = share(&story::draft(&author).unwrap());
+    assert_eq!((story.beginning, story.narration.stops[0].event), (110_000, 110_001));
 }
 
 #[test]

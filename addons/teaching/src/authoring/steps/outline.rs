@@ -21,6 +21,9 @@ const MAX_EARLIER_BEATS: usize = 20;
 /// longer to compute.
 const LOOKBACK_EVENTS: u32 = 3000;
 const ADVERSARY_LOOKBACK_EVENTS: u32 = 200;
+/// The maximum number of events from the beginning of a slide to an action that it narrates. Narration needs far more
+/// time and memory than simulation.
+pub(super) const MAX_NARRATED_EVENTS: u64 = 100_000;
 /// The number of characters that a narrow element has room for.
 const NARROW_CAPTION_CHARS: usize = 110;
 /// The number of the first of the beats that end at one event.
@@ -102,16 +105,18 @@ pub(super) fn new_stop(stop: StopFile) -> Value {
     json
 }
 
-/// The narration of a run from its cursor to its last intervention, which can be far ahead.
+/// The narration of a run from its cursor to an intervention, which can be far ahead.
 #[derive(Clone)]
 struct Narrating {
     recording: Recording,
+    /// The event of that intervention.
+    end: u32,
     story: Story,
 }
 
 impl Work for Narrating {
     fn step(&mut self) -> bool {
-        Some(self.events()) < self.total_events() && self.story.advance()
+        self.events() < self.end && self.story.advance()
     }
 
     fn events(&self) -> u32 {
@@ -119,7 +124,7 @@ impl Work for Narrating {
     }
 
     fn total_events(&self) -> Option<u32> {
-        self.recording.interventions.last().map(|intervention| intervention.event as u32)
+        Some(self.end)
     }
 }
 
@@ -200,15 +205,19 @@ impl Outline {
         points
     }
 
-    /// Returns the beats after the cursor, at least as far as the last stop and the last intervention. Of a long series
-    /// of beats that are neither important nor stops, it returns only the first ones.
+    /// Returns the beats after the cursor, at least as far as the last stop and the last near intervention. Of a long
+    /// series of beats that are neither important nor stops, it returns only the first ones.
     fn later_beats(session: &Session, stops: &[StopFile]) -> Vec<Point> {
         let beginning = session.world().events();
-        let last_action = session.interventions().last().map(|intervention| intervention.event as u32 + 1);
-        let last_needed = stops.last().copied().max(last_action.map(|event| StopFile { event, beat: FIRST_BEAT }));
+        let actions = session.interventions().iter().map(|intervention| intervention.event);
+        let near_actions = actions.take_while(|event| *event <= u64::from(beginning) + MAX_NARRATED_EVENTS);
+        let last_action = near_actions.last().map(|event| event as u32);
+        let after_last_action = last_action.map(|event| StopFile { event: event + 1, beat: FIRST_BEAT });
+        let last_needed = stops.last().copied().max(after_last_action);
         // A script under the manual scheduler has chosen every step.
         let is_scripted = session.world().network().manual();
-        let narrating = Narrating { recording: session.recording(), story: Story::new(session, beginning..u32::MAX) };
+        let story = Story::new(session, beginning..u32::MAX);
+        let narrating = Narrating { recording: session.recording(), end: last_action.unwrap_or(0), story };
         let is_same = |one: &Narrating, other: &Narrating| one.recording == other.recording;
         // The result of an interrupted operation is discarded.
         let Ok(Narrating { story: mut narration, .. }) = budget::finish(narrating, is_same) else { return Vec::new() };

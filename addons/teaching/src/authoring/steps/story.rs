@@ -1,7 +1,7 @@
 //! Turns a run into a story for course notes. The story is edited as a [`slide`], from before the author's
 //! first action on.
 
-use super::outline::{Outline, recording};
+use super::outline::{MAX_NARRATED_EVENTS, Outline, recording};
 use super::{SlideError, slide, words};
 use crate::authoring::files::{Fields, SlideFile};
 use crate::embed_code::{Embed, Still, StoryParts};
@@ -20,12 +20,23 @@ pub fn draft(player: &Player) -> Result<Value, SlideError> {
         slide["link"] = link::try_encode(&recording)?.into();
         return Ok(slide);
     }
-    let link = link::try_encode(&before_first_action(player)?)?;
+    let recording = before_first_action(player)?;
     if player.side_by_side().is_some() {
-        return Ok(json!({ "caption": "", "link": link, "stops": [] }));
+        return Ok(json!({ "caption": "", "link": link::try_encode(&recording)?, "stops": [] }));
     }
+    let link = link::try_encode(&near_last_action(recording))?;
     let slide = json!({ "caption": slide::default_caption(player.session()), "link": link, "stops": [] });
     Ok(Outline::of(&slide)?.with_important_stops(&slide))
+}
+
+/// Moves the cursor forward to a later action if that is needed to narrate the last one.
+fn near_last_action(recording: Recording) -> Recording {
+    let mut actions = recording.interventions.iter().map(|intervention| intervention.event);
+    let earliest = actions.clone().next_back().unwrap_or(0).saturating_sub(MAX_NARRATED_EVENTS);
+    if recording.cursor.is_none_or(|cursor| cursor >= earliest) {
+        return recording;
+    }
+    Recording { cursor: actions.find(|event| *event >= earliest), ..recording }
 }
 
 /// Returns the slide's story. A stop without a text of its own gets that of its beat.
