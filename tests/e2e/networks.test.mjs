@@ -30,7 +30,7 @@ async function hashOfRun(page) {
   await page.keyboard.press("Escape");
   return page.evaluate(async (link) => {
     const run = (await import(new URL("playground.js", document.baseURI).href)).Run.open(link);
-    run.seek(300);
+    run.seek(2000);
     const { hash } = run;
     run.free();
     return hash;
