@@ -88,6 +88,8 @@ test("an address waits for the part that its screen needs, and for no later one"
 
 test("a command, a speed and a click wait for their code, and then all take effect", async (t) => {
   const page = await without(t, built, partsAfter("first"));
+  await page.locator("#node-0").press("Shift+Tab");
+  assert.deepEqual([await isStopped(page), await page.locator("#node-0:focus").count()], [false, 0], "Tab needs no code");
   await page.locator("form.command input").fill("x=7");
   await page.keyboard.press("Enter");
   await page.locator("#speed").evaluate((menu) => menu.addEventListener("change", () => (window.hasSpeedArrived = true)));

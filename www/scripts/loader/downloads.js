@@ -13,18 +13,24 @@ export class PageParts extends Parts {
   #notice;
   /** Whether the program has called a function that had not arrived, and cannot continue. */
   isStopped = false;
+  /** The number of calls of `tryLoad` that are under way. */
+  #loads = 0;
 
   /** @param {import("./parts.js").PartSource} source */
-  constructor({ compile }) {
-    const setLoading = (/** @type {boolean} */ isLoading) => document.documentElement.toggleAttribute("data-loading", isLoading);
-    super({
-      compile(part) {
-        setLoading(true);
-        return compile(part).finally(() => setLoading(false));
-      },
-    });
+  constructor(source) {
+    super(source);
     // A stopped program fails again in each of its timers. These listeners precede its own, which would report a crash.
     for (const type of ["error", "unhandledrejection", "pagehide"]) addEventListener(type, (event) => this.isStopped && stop(event), true);
+  }
+
+  /**
+   * @override
+   * @param {number} part
+   */
+  async tryLoad(part) {
+    const count = (/** @type {number} */ change) => document.documentElement.toggleAttribute("data-loading", (this.#loads += change) > 0);
+    count(1);
+    await super.tryLoad(part).finally(() => count(-1));
   }
 
   /**

@@ -20,8 +20,8 @@ const OPENING_CONTROLS = `.page[data-protocol=raft]:not(.embed) :is(
 /** A click elsewhere does nothing, or only closes a popover. */
 const CLICKABLE = "#app [data-event] :is(a, button, input, label, summary, canvas, [role=button], .stage)";
 
-/** The keys that move or change the run. */
-const RUN_KEYS = /^(Arrow(Left|Right)|Page(Up|Down)|Home|End|[.,clzp])$/;
+/** The keys that move or change the run, or close something. */
+const RUN_KEYS = /^(Arrow(Left|Right)|Page(Up|Down)|Home|End|Escape|[.,clzp])$/;
 
 /** @param {Event} event */
 const isClickOnControl = ({ type, target }) => type === "click" && target instanceof Element && target.closest(CLICKABLE) !== null;
@@ -36,6 +36,15 @@ const isChoice = ({ type }) => type === "input" || type === "change";
 const plainKey = (event) => (event instanceof KeyboardEvent && !event.ctrlKey && !event.altKey && !event.metaKey ? event.key : "");
 
 /**
+ * Returns whether the browser's own response to an event is enough for now: it moves the focus, types, or makes a click.
+ * @param {Event} event
+ */
+function isLeftToBrowser(event) {
+  const togglesPlayback = plainKey(event) === " " && event.target === document.body;
+  return event.type.startsWith("focus") || (event.type === "keydown" && !togglesPlayback);
+}
+
+/**
  * Returns the part that handles an event.
  * @param {Event} event
  */
@@ -43,6 +52,7 @@ function requiredPart(event) {
   const { target } = event;
   const isEmbed = document.querySelector(".embed") !== null;
   const anyScreen = isEmbed ? PART.embeds : PART.rest;
+  if (event.type.startsWith("focus")) return PART.first;
   if (event.type === "popstate" || !(target instanceof Element)) return anyScreen;
   if (isChoice(event)) return target.matches("select, [type=range]") ? anyScreen : PART.first;
   if (isClickOnControl(event) && target.closest(OPENING_CONTROLS) && document.querySelector(".steady")) return PART.runs;
@@ -70,6 +80,9 @@ function describe(event) {
  */
 function replayOf(event) {
   const { target, type } = event;
+  // The browser closes a dialog only for a real key.
+  const dialog = plainKey(event) === "Escape" && target instanceof Element && target.closest("dialog");
+  if (dialog) return () => dialog.close();
   if (event instanceof KeyboardEvent) return () => target?.dispatchEvent(new KeyboardEvent(type, event));
   if (event instanceof MouseEvent) return () => target?.dispatchEvent(new MouseEvent(type, event));
   if (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) {
@@ -133,6 +146,8 @@ export function holdInput(parts) {
     if (parts.isStopped) return event.stopImmediatePropagation();
     if (continuesHeld(event)) return stop(event);
     const part = requiredPart(event);
+    // The program's handlers for keys and for the focus are spread over several parts.
+    if (part === PART.first && !parts.has(PART.embeds) && isLeftToBrowser(event)) return event.stopImmediatePropagation();
     if (parts.has(part)) return;
     stop(event);
     const replay = replayOf(event);
@@ -145,5 +160,5 @@ export function holdInput(parts) {
     replay();
   }
 
-  for (const type of ["click", "keydown", "input", "change", "popstate"]) addEventListener(type, intercept, { capture: true });
+  for (const type of ["click", "keydown", "input", "change", "popstate", "focusin", "focusout"]) addEventListener(type, intercept, true);
 }
