@@ -141,6 +141,9 @@ struct RunSnippetsProps {
     route: Route,
 }
 
+/// A longer run is offered at its present moment first, because narrating all of it takes seconds.
+const MAX_STORY_EVENTS: u32 = 50_000;
+
 /// What the readers of an embedded run get.
 #[derive(Clone, Copy, PartialEq)]
 enum Form {
@@ -156,7 +159,11 @@ enum Form {
 fn RunSnippets(RunSnippetsProps { route }: &RunSnippetsProps) -> Html {
     let run = use_run();
     let choices = use_memo((), |()| choices_of(route, &run));
-    let form = use_state(|| if choices.is_some() { Form::Menus } else { Form::Story });
+    let form = use_state(|| match *choices {
+        Some(_) => Form::Menus,
+        None if run.session().head().events() > MAX_STORY_EVENTS => Form::Moment,
+        None => Form::Story,
+    });
     let has_controls = use_state(|| route.layout.network);
     let radio = |(option, label): (Form, &'static str)| {
         let set_form = form.setter();
