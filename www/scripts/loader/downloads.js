@@ -28,9 +28,14 @@ export class PageParts extends Parts {
    * @param {number} part
    */
   async tryLoad(part) {
-    const count = (/** @type {number} */ change) => document.documentElement.toggleAttribute("data-loading", (this.#loads += change) > 0);
-    count(1);
-    await super.tryLoad(part).finally(() => count(-1));
+    this.#loads += 1;
+    document.documentElement.toggleAttribute("data-loading", true);
+    try {
+      await super.tryLoad(part);
+    } finally {
+      this.#loads -= 1;
+      document.documentElement.toggleAttribute("data-loading", this.#loads > 0);
+    }
   }
 
   /**
