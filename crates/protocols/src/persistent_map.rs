@@ -107,7 +107,9 @@ impl<K: Ord + Clone, V: Clone> PersistentMap<K, V> {
             // their chunks completely.
             let is_append = chunk + 1 == chunks.len() && index == CHUNK_SIZE;
             let split_at = if is_append { CHUNK_SIZE } else { CHUNK_SIZE / 2 };
-            let upper = Arc::make_mut(&mut chunks[chunk]).split_off(split_at);
+            let lower = Arc::make_mut(&mut chunks[chunk]);
+            let upper = lower.split_off(split_at);
+            lower.shrink_to_fit();
             chunks.insert(chunk + 1, Arc::new(upper));
             if index >= split_at {
                 chunk += 1;

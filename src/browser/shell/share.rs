@@ -141,7 +141,7 @@ struct RunSnippetsProps {
     route: Route,
 }
 
-/// A longer run is offered at its present moment first, because its story can need much time and memory.
+/// A longer run is offered at its present moment first, because its story takes seconds to compute.
 const MAX_STORY_EVENTS: u32 = 50_000;
 
 /// What the readers of an embedded run get.

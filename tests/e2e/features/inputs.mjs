@@ -7,6 +7,11 @@ const EVENTS = 199_000;
 const steady = { model: "partially-synchronous", min_ms: 12, delta_ms: 36, links: "in-order" };
 const asynchronous = { model: "asynchronous", min_ms: 12, links: "in-order" };
 const adversary = [{ event: 500, do: "start-adversary" }];
+const restarts = Array.from({ length: 60 }, (_, index) => [
+  { event: 30_000 * index + 30_000, do: "crash", node: index % 3 },
+  { event: 30_000 * index + 45_000, do: "restart", node: index % 3 },
+]).flat();
+const busyClients = { count: 60, operations: 1_000_000, think_ms: 0, timeout_ms: 1000 };
 const pick = (items) => items[SEED % items.length];
 
 /** The kinds of run, from the cheapest to the most expensive. */
@@ -15,13 +20,15 @@ export const RUNS = {
   broadcast: { protocol: pick(["causal", "lamport"]), nodes: 9, network: asynchronous, interventions: [] },
   stalled: { protocol: "multi-paxos", nodes: 5, network: asynchronous, interventions: adversary },
   flooded: { protocol: "pbft", nodes: 25, network: asynchronous, interventions: adversary },
+  restarting: { protocol: pick(["zab", "vr"]), nodes: 3, network: steady, clients: busyClients, interventions: restarts },
 };
 
 /** Returns the link to a run after many events. */
 export function linkOf({ interventions, ...fields }, scale) {
   const clients = { count: 3, operations: 1_000_000, think_ms: 500, timeout_ms: 300, asks_all: true };
   const scenario = { version: 1, seed: SEED, clients, stop: { at_ms: 86_400_000 }, ...fields };
-  const body = deflateRawSync(JSON.stringify({ engine: 1, scenario, interventions, cursor: EVENTS * scale }));
+  const cursor = EVENTS * scale;
+  const body = deflateRawSync(JSON.stringify({ engine: 1, scenario, interventions: interventions.filter(({ event }) => event < cursor), cursor }));
   const checksum = Buffer.alloc(4);
   checksum.writeUInt32LE(crc32(body));
   return `#v2.${Buffer.concat([body, checksum]).toString("base64url")}`;

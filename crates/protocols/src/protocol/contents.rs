@@ -1,6 +1,7 @@
 //! The purpose and payload of a message in protocol-independent terms, which the page uses to draw it.
 
 use super::Command;
+use std::sync::Arc;
 
 /// The purpose of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -30,8 +31,9 @@ pub struct Contents {
     pub purpose: Purpose,
     /// The epoch (term, ballot, view, round) in which the message was sent, or 0 if it carries none.
     pub epoch: u64,
-    /// The commands in the message, each with its log index, or with 0 if the message gives none.
-    pub commands: Vec<(u64, Command)>,
+    /// The commands in the message, each with its log index, or with 0 if the message gives none. Clones share
+    /// them.
+    pub commands: Arc<[(u64, Command)]>,
     /// The last index that the sender reports as stored, or 0 if it reports none.
     pub stored: u64,
     /// The last index that the sender reports as committed, or 0 if it reports none.
@@ -41,7 +43,7 @@ pub struct Contents {
 impl Contents {
     /// Creates the contents of a message that carries nothing.
     pub fn new(purpose: Purpose) -> Self {
-        Contents { purpose, epoch: 0, commands: Vec::new(), stored: 0, confirmed: 0 }
+        Contents { purpose, epoch: 0, commands: Arc::default(), stored: 0, confirmed: 0 }
     }
 
     /// Sets [`Contents::epoch`].

@@ -1,11 +1,12 @@
 //! The fields of a message as data. The inspector's text and the JSON of a trace are both made from them.
 
 use super::{Command, NodeId, NodeSet, Value};
+use std::sync::Arc;
 
 /// Fields under their names in the paper. The macro [`fields!`](crate::fields) lists them.
 pub type Fields = Vec<(&'static str, FieldValue)>;
 
-/// The value of a field.
+/// The value of a field. Clones share the items of a list, which can be a whole log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum FieldValue {
@@ -23,9 +24,9 @@ pub enum FieldValue {
     /// A short text.
     Text(String),
     /// Items whose order matters.
-    List(Vec<FieldValue>),
+    List(Arc<[FieldValue]>),
     /// Items whose order does not matter.
-    Set(Vec<FieldValue>),
+    Set(Arc<[FieldValue]>),
     /// A number with several parts, such as a zxid.
     Tuple(Vec<u64>),
     /// Several fields, the most important one first.

@@ -40,7 +40,7 @@ pub use random::Random;
 pub(crate) use script::StepOrigin;
 pub use step_failure::RoleError;
 pub(crate) use step_notes::SendDetails;
-pub use timeline::{Branch, Timeline};
+pub use timeline::{Branch, Timeline, within_memory_limit};
 pub use trace::{Event, EventKind, MessageRecord, MessageStatus, Milestone, MilestoneKind, Trace};
 pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, Limit, MessageCounts, Options, Period};
 pub use values::{Op, Values, letters};

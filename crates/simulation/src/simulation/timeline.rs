@@ -6,6 +6,8 @@
 mod memory;
 mod recent;
 
+pub use memory::within_memory_limit;
+
 use super::budget::{self, SharedWork, Work};
 use super::types::Options;
 use super::world::{Adversary, Judge, World};

@@ -22,6 +22,7 @@ use consensus_views::state::run;
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// The maximum number of waves of one message kind that get a label.
 const MAX_WAVES_PER_KIND: usize = 2;
@@ -55,7 +56,7 @@ enum Subject {
     Contents {
         purpose: Purpose,
         epoch: u64,
-        commands: Vec<(u64, Command)>,
+        commands: Arc<[(u64, Command)]>,
         /// The log index that a message without commands acknowledges or reports as committed, otherwise 0.
         position: u64,
     },
@@ -104,7 +105,7 @@ impl Message<'_> {
             // Each promise reports its sender's own log, but all of them support one epoch.
             let is_vote_or_promise = purpose == Purpose::Support && kind.reply;
             if is_vote_or_promise {
-                return Subject::Contents { purpose, epoch, commands: Vec::new(), position: 0 };
+                return Subject::Contents { purpose, epoch, commands: Arc::default(), position: 0 };
             }
             // Ignore a commit index that is piggybacked on entries: the message is about the entries.
             let position = if contents.commands.is_empty() { stored.max(confirmed) } else { 0 };

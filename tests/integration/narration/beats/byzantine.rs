@@ -38,7 +38,7 @@ pub(super) fn check(witness: &Witness, beat: &Beat) -> Checked {
         if beat.sentence.contains(&format!("its {} copy has sent", TWINS[twin])) && beat.nodes.contains(byzantine_node)
         {
             let differs = beat.sentence.contains(" instead.");
-            let beat_commands = || beat.messages.iter().flat_map(|sent| &sent.contents.commands);
+            let beat_commands = || beat.messages.iter().flat_map(|sent| sent.contents.commands.iter());
             let step = (byzantine_node, beat.messages[0].kind, beat.messages[0].contents.epoch);
             let sent = witness
                 .messages(beat.events.end)

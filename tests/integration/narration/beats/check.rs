@@ -458,7 +458,7 @@ fn check_fold(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
         ensure!(last.clone().zip(last.skip(1)).all(|(later, earlier)| *later == earlier + 1));
     }
     let commands: BTreeSet<Command> =
-        sent().flat_map(|(_, contents)| &contents.commands).map(|(_, command)| *command).collect();
+        sent().flat_map(|(_, contents)| contents.commands.iter()).map(|(_, command)| *command).collect();
     ensure!(fold.broadcast <= commands.len());
     Ok(())
 }

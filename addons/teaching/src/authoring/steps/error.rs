@@ -6,6 +6,7 @@ use consensus_figures::figure::FigureError;
 use consensus_presentation::player::StartError;
 use consensus_protocols::protocol::SettingsError;
 use consensus_simulation::scenario::{RecordingError, ScenarioError};
+use consensus_simulation::simulation::Limit;
 use thiserror::Error;
 
 /// Why a lesson step cannot be created from a run, or cannot be moved.
@@ -55,6 +56,9 @@ pub enum SlideError {
     /// The deck entry does not contain its run.
     #[error("{}", words::IN_ANOTHER_FILE)]
     InAnotherFile,
+    /// Replaying or narrating the run exceeds the limit on memory.
+    #[error("Narrating this run needs more than {}. Use a shorter run, or its link without captions.", Limit::Memory)]
+    OutOfMemory,
 }
 
 /// Why a lesson or a slide deck cannot be shown or saved.

@@ -7,8 +7,8 @@ use consensus_engine::session::Session;
 use consensus_narration::beats::latest::{exact_beat, is_after_action_by_hand};
 use consensus_narration::beats::{self, Beat, BeatClaim, Story};
 use consensus_simulation::scenario::{Intervention, Recording, RecordingError, Scheduler, Verb, link};
-use consensus_simulation::simulation::World;
 use consensus_simulation::simulation::budget::{self, Work};
+use consensus_simulation::simulation::{Limit, World, within_memory_limit};
 use consensus_views::english;
 use serde_json::{Value, json};
 use std::mem::discriminant;
@@ -112,11 +112,17 @@ struct Narrating {
     /// The event of that intervention.
     end: u32,
     story: Story,
+    is_out_of_memory: bool,
 }
 
 impl Work for Narrating {
     fn step(&mut self) -> bool {
-        self.events() < self.end && self.story.advance()
+        if self.is_out_of_memory || self.events() >= self.end {
+            return false;
+        }
+        let has_advanced = within_memory_limit(self.events(), || self.story.advance());
+        self.is_out_of_memory = has_advanced.is_none();
+        has_advanced == Some(true)
     }
 
     fn events(&self) -> u32 {
@@ -140,7 +146,8 @@ pub struct Outline {
 }
 
 impl Outline {
-    /// Computes the outline by replaying the slide's run. Fails if the slide has no valid link to a run.
+    /// Computes the outline by replaying the slide's run. Fails if the slide has no valid link to a run, or if
+    /// the memory does not suffice.
     pub fn of(slide: &Value) -> Result<Outline, SlideError> {
         let recording = recording(slide)?;
         // Lanes have one stop, at their outcome.
@@ -148,8 +155,11 @@ impl Outline {
             return Ok(Outline { beginning: 0, beginnings: Vec::new(), beats: Vec::new() });
         }
         let session = Session::open(recording)?;
+        if session.world().cut_short_by() == Some(Limit::Memory) {
+            return Err(SlideError::OutOfMemory);
+        }
         let stops = Vec::from_iter(SlideFile::read(slide).stops.iter().map(StopFile::read));
-        let mut beats = Outline::later_beats(&session, &stops);
+        let mut beats = Outline::later_beats(&session, &stops)?;
         for (events, action) in Outline::actions_by_hand(&session) {
             beats.retain(|point| !events.contains(&(point.event - 1)) || stops.contains(&point.stop()));
             beats.insert(beats.partition_point(|point| point.stop() < action.stop()), action);
@@ -207,7 +217,7 @@ impl Outline {
 
     /// Returns the beats after the cursor, at least as far as the last stop and the last near intervention. Of a long
     /// series of beats that are neither important nor stops, it returns only the first ones.
-    fn later_beats(session: &Session, stops: &[StopFile]) -> Vec<Point> {
+    fn later_beats(session: &Session, stops: &[StopFile]) -> Result<Vec<Point>, SlideError> {
         let beginning = session.world().events();
         let actions = session.interventions().iter().map(|intervention| intervention.event);
         let near_actions = actions.take_while(|event| *event <= u64::from(beginning) + MAX_NARRATED_EVENTS);
@@ -217,10 +227,15 @@ impl Outline {
         // A script under the manual scheduler has chosen every step.
         let is_scripted = session.world().network().manual();
         let story = Story::new(session, beginning..u32::MAX);
-        let narrating = Narrating { recording: session.recording(), end: last_action.unwrap_or(0), story };
+        let end = last_action.unwrap_or(0);
+        let narrating = Narrating { recording: session.recording(), end, story, is_out_of_memory: false };
         let is_same = |one: &Narrating, other: &Narrating| one.recording == other.recording;
-        // The result of an interrupted operation is discarded.
-        let Ok(Narrating { story: mut narration, .. }) = budget::finish(narrating, is_same) else { return Vec::new() };
+        let mut narration = match budget::finish(narrating, is_same) {
+            Ok(Narrating { is_out_of_memory: true, .. }) => return Err(SlideError::OutOfMemory),
+            Ok(Narrating { story, .. }) => story,
+            // The result of an interrupted operation is discarded.
+            Err(_) => return Ok(Vec::new()),
+        };
         let mut beats: Vec<Point> = Vec::new();
         let mut last_important = None;
         let mut optional_beats = 0;
@@ -251,7 +266,7 @@ impl Outline {
                 beats.push(Point { is_important, ..Point::of(beat, number, narration.time(event - 1)) });
             }
         }
-        beats
+        Ok(beats)
     }
 
     /// Returns the start of the run if it is near, the most recent beats, and the cursor itself.

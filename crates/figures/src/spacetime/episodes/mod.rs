@@ -241,7 +241,8 @@ impl EpisodeFinder<'_> {
     /// Returns the commands that the messages of some threads carry.
     fn commands(&self, keys: &[Key]) -> Vec<Command> {
         let messages = keys.iter().flat_map(|key| &self.threads.all[key]).map(|index| &self.source.messages[*index]);
-        let commands = messages.flat_map(|message| &message.traced.contents.commands).map(|(_, command)| *command);
+        let commands =
+            messages.flat_map(|message| message.traced.contents.commands.iter()).map(|(_, command)| *command);
         Vec::from_iter(commands.filter(|command| !command.is_noop()).collect::<BTreeSet<_>>())
     }
 

@@ -15,6 +15,7 @@ use crate::beats::reasons;
 use consensus_protocols::protocol::{Command, Problem, Purpose};
 use consensus_simulation::trace::TraceEvent;
 use consensus_views::protocols::narration::{MessageRole, RuleUsage};
+use std::sync::Arc;
 
 impl Reader {
     /// Records the reply that `handler_call` sent, and adds an item for it if it still matters to the requester.
@@ -160,7 +161,7 @@ fn last_log_index(commands: &[(u64, Command)]) -> Option<u64> {
 }
 
 /// Returns the commands that `handler_call` replies to, with their log indices.
-fn requested_commands(round: &Round, handler_call: &TraceEvent) -> Vec<(u64, Command)> {
+fn requested_commands(round: &Round, handler_call: &TraceEvent) -> Arc<[(u64, Command)]> {
     // During log repair the requests differ, because each node gets the entries that it lacks.
     let is_repair = round.thread.kind == ThreadKind::Repair;
     match &handler_call.message {

@@ -22,6 +22,7 @@ use consensus_views::state::origin::is_broken_variant;
 use consensus_views::state::run;
 use indexmap::{IndexMap, IndexSet};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// What the messages of a round have in common.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -70,7 +71,7 @@ pub(super) struct Round {
     /// The sender and the receiver of each of its messages.
     pub links: IndexSet<(NodeId, NodeId)>,
     pub epoch: u64,
-    pub commands: Vec<(u64, Command)>,
+    pub commands: Arc<[(u64, Command)]>,
     pub depth: u32,
     /// The group id for the requests.
     pub request_group: u32,

@@ -72,6 +72,11 @@ impl Narrator<'_> {
     }
 
     fn failures_clause(&self, fold: &Fold) -> Option<String> {
+        let failures = fold.failed.len() + fold.ended.len();
+        // The search for a pre-vote reads the whole trace.
+        if failures == 0 {
+            return None;
+        }
         let is_pre_vote = |message: &MessageRecord| {
             Some(phrases::kind_name(self.protocol, message.kind)) == self.narration().pre_vote
                 && fold.failed.first().is_none_or(|first_attempt| *first_attempt <= message.sent)
@@ -86,7 +91,6 @@ impl Narrator<'_> {
         };
         let (singular, plural) =
             if fold.under_way { ("begins, and will fail", "begin, and will fail") } else { ("fails", "fail") };
-        let failures = fold.failed.len() + fold.ended.len();
         count_more(failures, &format!("{attempt} {singular}"), &format!("{attempts} {plural}"))
     }
 

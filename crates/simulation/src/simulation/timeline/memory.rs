@@ -34,6 +34,14 @@ impl Saving {
     }
 }
 
+/// Does `work` on a run of `events` events. Returns `None` if that has made the memory grow so far that the work must end.
+pub fn within_memory_limit<T>(events: u32, work: impl FnOnce() -> T) -> Option<T> {
+    let before = megabytes();
+    let result = work();
+    let is_exhausted = megabytes() > before && Saving::at(megabytes(), events) == Some(Saving::End);
+    (!is_exhausted).then_some(result)
+}
+
 pub(super) fn is_scarce() -> bool {
     100 * megabytes() / bounds::MEMORY_MB >= SCARCE_PERCENT
 }
