@@ -4,6 +4,8 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, assertQuiet, button, drawn, eventually, goesOn, moment, open, press, reaches, runCli, says } from "./lib.mjs";
 import { scenarioFile, serve, setUp, shareMoment } from "./lib.mjs";
+import { linkOf, RUNS } from "./features/inputs.mjs";
+import { openPage } from "./features/measure.mjs";
 import { call, elements, frameOf, overflow, print, scheme } from "./notes.mjs";
 
 const pages = {};
@@ -175,6 +177,20 @@ test("a story that is told by hand and captioned in Share shows the author's sta
   await drawn(frame);
   assert.equal(await frame.locator(".notice").count(), 0);
   assert.match(await print(page, "story.pdf"), /An election.*Caption<\/i> 1/);
+  assertQuiet(page);
+  await page.context().close();
+});
+
+test("a story that does not fit into the memory is rejected, and its run can still be shared", async () => {
+  const interventions = [{ event: 21_000, do: "crash", node: 2 }, { event: 59_000, do: "restart", node: 2 }];
+  const page = await openPage(stage, linkOf({ ...RUNS.steady, interventions }, 0.3));
+  await reaches(page, 59_700);
+  await page.evaluate(() => window.memory.grow(500 * 16));
+  await button(page, "Share").click();
+  await page.getByLabel("As a story").check();
+  await says(page.getByRole("alert"), /more than 500 MB of memory/);
+  await page.getByLabel("Open at this moment").check();
+  assert.match(await page.getByLabel("For course notes").inputValue(), /#v2\./);
   assertQuiet(page);
   await page.context().close();
 });

@@ -3,6 +3,7 @@
 //! The *cursor* is the event being viewed, and the *head* is the latest state computed. An *intervention* is a user's
 //! action, such as crashing a node. Intervening in the past starts a new branch.
 
+mod checkpoints;
 mod memory;
 mod recent;
 
@@ -12,19 +13,13 @@ use super::budget::{self, SharedWork, Work};
 use super::types::Options;
 use super::world::{Adversary, Judge, World};
 use crate::scenario::{Action, Intervention, Scenario, bounds};
+use checkpoints::Checkpoints;
 use consensus_protocols::protocol::SettingsError;
 use memory::Saving;
 use recent::RecentWorlds;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The maximum number of checkpoints in a branch. Beyond it, every other checkpoint is removed and the interval between
-/// checkpoints doubles.
-const MAX_CHECKPOINTS: usize = 96;
-/// The maximum number of message slots in all checkpoints of a branch. Exceeding it has the same effect.
-const MAX_STORED_MESSAGES: usize = 750_000;
-/// The initial number of events between two checkpoints.
-const INITIAL_INTERVAL: u32 = 512;
 /// The number of events after which a seek asks again whether its [budget] allows it to continue.
 const BUDGET_INTERVAL: u32 = 2048;
 /// The number of events in one step of an interrupted seek.
@@ -94,13 +89,9 @@ pub struct Branch {
     /// The branch from which it forked, and the event at which it did.
     pub parent: Option<(usize, u32)>,
     interventions: Arc<Vec<Intervention>>,
-    /// Saved states, oldest first. They can be shared with other branches, so a replay must replace their
-    /// interventions.
-    checkpoints: Vec<Rc<World>>,
+    checkpoints: Checkpoints,
     /// Further checkpoints, near the moments that were last replayed.
     recent: RecentWorlds,
-    /// The current number of events between two checkpoints.
-    interval: u32,
     /// The newest world that was computed.
     head: World,
 }
@@ -110,9 +101,8 @@ impl Branch {
         Branch {
             parent,
             interventions,
-            checkpoints: vec![Rc::new(world.clone())],
+            checkpoints: Checkpoints::new(world.clone()),
             recent: RecentWorlds::default(),
-            interval: INITIAL_INTERVAL,
             head: world,
         }
     }
@@ -138,10 +128,7 @@ impl Branch {
     #[inline]
     fn step_head(&mut self) -> bool {
         let megabytes_before = memory::megabytes();
-        let last_checkpoint = self.checkpoints.last().map_or(0, |world| world.events());
-        if self.head.events() >= last_checkpoint + self.interval {
-            self.add_checkpoint();
-        }
+        self.checkpoints.follow(&self.head);
         let has_stepped = self.head.step();
         if memory::megabytes() > megabytes_before {
             self.save_memory(memory::megabytes());
@@ -172,46 +159,20 @@ impl Branch {
 
     /// Returns a copy that has been computed only up to `event`, or to the head if that is earlier.
     fn up_to(&self, event: u32) -> Branch {
-        let earlier = self.checkpoints.iter().filter(|checkpoint| checkpoint.events() <= event);
         Branch {
             parent: None,
             interventions: self.interventions.clone(),
-            checkpoints: earlier.cloned().collect(),
+            checkpoints: self.checkpoints.up_to(event),
             recent: self.recent.clone(),
-            interval: self.interval,
             head: self.world_at(event),
         }
-    }
-
-    /// Saves the head as a checkpoint. Drops every other checkpoint if there are too many.
-    #[inline(never)]
-    fn add_checkpoint(&mut self) {
-        self.checkpoints.push(Rc::new(self.head.clone()));
-        let messages: usize = self.checkpoints.iter().map(|world| world.traffic.slots()).sum();
-        if self.checkpoints.len() > MAX_CHECKPOINTS || messages > MAX_STORED_MESSAGES {
-            self.thin_checkpoints();
-        }
-    }
-
-    /// Drops every other checkpoint.
-    fn thin_checkpoints(&mut self) {
-        let mut keep = false;
-        self.checkpoints.retain(|_| {
-            keep = !keep;
-            keep
-        });
-        self.interval = self.interval.saturating_mul(2).min(bounds::EVENTS as u32);
     }
 
     /// Drops checkpoints, or ends the run, if the program's memory has grown to too many `megabytes`.
     #[cold]
     fn save_memory(&mut self, megabytes: usize) {
         match Saving::at(megabytes, self.head.events()) {
-            Some(Saving::Checkpoints(max)) => {
-                while self.checkpoints.len() > max {
-                    self.thin_checkpoints();
-                }
-            }
+            Some(Saving::Checkpoints(max)) => self.checkpoints.limit(max),
             Some(Saving::End) => self.head.is_out_of_memory = true,
             None => {}
         }
@@ -229,8 +190,7 @@ impl Branch {
     /// Replays up to `event` from the nearest checkpoint. `interventions` must be a prefix of this branch's.
     fn replay(&self, event: u32, interventions: Arc<Vec<Intervention>>) -> World {
         // A checkpoint precedes the interventions at its own event.
-        let first_later = self.checkpoints.partition_point(|world| world.events() <= event);
-        let checkpoint = &self.checkpoints[first_later.saturating_sub(1)];
+        let checkpoint = self.checkpoints.before(event);
         let recent = self.recent.before(event, &interventions).filter(|world| world.events() > checkpoint.events());
         let mut world = World::clone(recent.as_ref().unwrap_or(checkpoint));
         world.set_interventions(interventions);
@@ -337,7 +297,7 @@ impl Timeline {
         // Stepping a short way forward is cheaper than replaying from a checkpoint.
         if let Some(world) = &mut self.cursor
             && world.events() <= event
-            && event - world.events() < branch.interval
+            && event - world.events() < branch.checkpoints.interval()
         {
             while world.events() < event && world.step() {}
             return;
@@ -401,7 +361,6 @@ impl Timeline {
 
         // Otherwise it applies to a copy. An ended run continues from the state before its end was noticed.
         let mut world = self.cursor.as_deref().map_or_else(|| branch.world_at(event), World::clone);
-        let before = Rc::new(world.clone());
         if !world.act(&action, &interventions) {
             return false;
         }
@@ -411,7 +370,7 @@ impl Timeline {
             branch.head = world;
             branch.interventions = interventions;
         } else {
-            self.fork(before, world, event, interventions);
+            self.fork(world, event, interventions);
         }
         true
     }
@@ -421,18 +380,12 @@ impl Timeline {
         self.branches[self.current].head.prolong(at);
     }
 
-    /// Forks a new branch at `event` and switches to it. `before` is the state at the fork, and `head` the new branch's
-    /// latest state.
-    fn fork(&mut self, before: Rc<World>, head: World, event: u32, interventions: Arc<Vec<Intervention>>) {
+    /// Forks a new branch at `event` and switches to it. `head` is the new branch's latest state.
+    fn fork(&mut self, head: World, event: u32, interventions: Arc<Vec<Intervention>>) {
         let old = &self.branches[self.current];
-        let shared = old.checkpoints.iter().filter(|checkpoint| checkpoint.events() < event);
-        let mut checkpoints: Vec<Rc<World>> = shared.cloned().collect();
-        if checkpoints.is_empty() {
-            checkpoints.push(before);
-        }
+        let checkpoints = old.checkpoints.up_to(event.saturating_sub(1));
         let parent = Some((self.current, event));
-        let branch =
-            Branch { parent, interventions, checkpoints, recent: old.recent.clone(), interval: old.interval, head };
+        let branch = Branch { parent, interventions, checkpoints, recent: old.recent.clone(), head };
         self.branches.push(branch);
         self.current = self.branches.len() - 1;
     }
@@ -457,14 +410,35 @@ impl Timeline {
         let world = branch.replay(event, rest.clone());
         self.cursor = None;
         let event = world.events();
-        self.fork(Rc::new(world.clone()), world, event, rest);
+        self.fork(world, event, rest);
         true
     }
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
+    use super::checkpoints::MAX_STORED_MESSAGES;
     use super::*;
+    use crate::scenario::Verb;
+    use consensus_protocols::protocol::NodeId;
+
+    #[test]
+    fn with_few_checkpoints_the_last_events_and_the_last_fault_are_still_quick_to_replay() {
+        let busy = r#"{"version": 1, "protocol": "raft", "nodes": 5, "network": {"model": "synchronous"},
+            "clients": {"count": 5, "operations": 100000, "think_ms": 0}, "stop": {"at_ms": 1000000}}"#;
+        let crash = Intervention { event: 71_000, action: Action::Step(Verb::Crash { node: NodeId(1) }) };
+        let scenario = Arc::new(Scenario::try_from_json(busy).unwrap());
+        let mut timeline = Timeline::new(scenario, vec![crash], Options::default(), None, None).unwrap();
+        timeline.seek(25_000);
+        timeline.branches[0].save_memory(bounds::MEMORY_MB * 4 / 5);
+        timeline.seek(150_000);
+
+        let checkpoints = &timeline.branches[0].checkpoints;
+        let replayed_events = |event: u32| event - checkpoints.before(event).events();
+        assert!(checkpoints.worlds.len() <= 8);
+        assert!(replayed_events(149_000) < 5000 && replayed_events(70_000) < 5000);
+        assert!((0..150_000).all(|event| replayed_events(event) < 50_000));
+    }
 
     #[test]
     fn a_storm_of_messages_does_not_fill_the_memory() {
@@ -474,7 +448,7 @@ mod tests {
         let mut timeline = Timeline::new(scenario, Vec::new(), Options::default(), None, None).unwrap();
         while timeline.step() {}
         let messages = |world: &Rc<World>| world.traffic.slots();
-        let kept: Vec<usize> = timeline.branches[0].checkpoints.iter().map(messages).collect();
+        let kept: Vec<usize> = timeline.branches[0].checkpoints.worlds.iter().map(messages).collect();
         assert!(kept.len() > 2 && kept.iter().sum::<usize>() <= MAX_STORED_MESSAGES, "{kept:?}");
         assert!(kept.iter().any(|messages| *messages > MAX_STORED_MESSAGES / 30), "{kept:?}");
         timeline.seek(20_000);
@@ -491,10 +465,10 @@ mod tests {
         let earlier_hash = timeline.world().trace().hash();
         timeline.branches[0].save_memory(bounds::MEMORY_MB);
         timeline.seek(30_000);
-        assert!(timeline.branches[0].checkpoints.len() > 24, "a short run is not to blame");
+        assert!(timeline.branches[0].checkpoints.worlds.len() > 24, "a short run is not to blame");
 
         timeline.branches[0].save_memory(bounds::MEMORY_MB * 4 / 5);
-        assert!(timeline.branches[0].checkpoints.len() <= 6);
+        assert!(timeline.branches[0].checkpoints.worlds.len() <= 8);
         assert!(timeline.step());
 
         timeline.branches[0].save_memory(bounds::MEMORY_MB);

@@ -28,7 +28,7 @@ impl Saving {
             _ if events < MIN_EVENTS => None,
             ..60 => None,
             60..SCARCE_PERCENT => Some(Saving::Checkpoints(24)),
-            SCARCE_PERCENT..90 => Some(Saving::Checkpoints(6)),
+            SCARCE_PERCENT..90 => Some(Saving::Checkpoints(8)),
             90.. => Some(Saving::End),
         }
     }

@@ -12,7 +12,7 @@ use std::rc::Rc;
 /// The number of worlds that are kept.
 const MAX_WORLDS: usize = 4;
 /// The distance of a kept world from the moment that was replayed, in events. Narration reads that far back.
-const LEAD_EVENTS: u32 = 2048;
+pub(super) const LEAD_EVENTS: u32 = 2048;
 
 /// The kept worlds, the oldest first. All branches of a run, and their clones, can share them.
 #[derive(Clone, Default)]
