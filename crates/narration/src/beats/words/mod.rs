@@ -301,12 +301,16 @@ impl Narrator<'_> {
     fn commands(&self, commands: &[Command]) -> String {
         let quoted = |command| english::quoted(colour::name(command, self.world.values()));
         let name = |command: &Command| if command.is_noop() { template::NO_OP.to_owned() } else { quoted(*command) };
-        let names: Vec<String> = commands.iter().map(name).collect::<IndexSet<_>>().into_iter().collect();
-        match self.protocol.problem {
-            _ if names.len() <= MAX_NAMED => joined(&names),
-            Problem::Consensus if names.len() <= MAX_NAMED_VALUES => joined(&names),
-            Problem::Consensus => count(names.len(), "value", "values"),
-            _ => count(commands.len(), "entry", "entries"),
+        let mut names = IndexSet::new();
+        for command in commands {
+            names.insert(name(command));
+            if names.len() > MAX_NAMED && self.protocol.problem != Problem::Consensus {
+                return count(commands.len(), "entry", "entries");
+            }
         }
+        if names.len() > MAX_NAMED_VALUES {
+            return count(names.len(), "value", "values");
+        }
+        joined(&Vec::from_iter(names))
     }
 }
