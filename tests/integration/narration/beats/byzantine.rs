@@ -47,7 +47,8 @@ pub(super) fn check(witness: &Witness, beat: &Beat) -> Checked {
             let hears = |node| {
                 audiences[twin].contains(node) || world.byzantine_nodes().contains(node) && node != byzantine_node
             };
-            let mut others = sent.filter(|(message, _)| hears(message.to)).flat_map(|(_, carried)| &carried.commands);
+            let mut others =
+                sent.filter(|(message, _)| hears(message.to)).flat_map(|(_, carried)| carried.commands.iter());
             let is_named = |at: u64| beat.sentence.contains(&format!(" {at}, its "));
             ensure!(others.any(|(at, other)| is_named(*at)
                 && beat_commands().any(|entry| entry.0 == *at && (entry.1 != *other) == differs)));

@@ -154,7 +154,7 @@ fn check(world: &World, slot: u32, flight: &InFlight, seen: &mut [u32; 4]) {
     let has_position = protocol.leader_word.is_some() && kind != "REQUEST" && !is_forwarded;
     if protocol.problem == Problem::Replication && has_position && purpose == Purpose::Store {
         assert!(commands.iter().all(|(position, _)| *position > 0), "{message}");
-        for (position, command) in &commands {
+        for (position, command) in commands.iter() {
             if let Some(entry) = world.cluster().log_entry(flight.from, *position) {
                 assert_eq!(entry.command, *command, "{message}");
                 seen[3] += 1;
