@@ -14,9 +14,14 @@ pub(super) fn open(name: &str) -> Session {
 }
 
 pub(super) fn view(session: &mut Session) -> View {
+    cached_view(session, &mut ViewCache::default())
+}
+
+/// Returns the view as the page computes it from one frame to the next. A fresh cache would read the whole run again.
+pub(super) fn cached_view(session: &mut Session, cache: &mut ViewCache) -> View {
     let options = ViewOptions { columns: 10, details: Some(Details::Properties), top: 0, perspective: None };
     let status = PlaybackStatus::paused(session.world().now());
-    View::of(session, status, options, &mut ViewCache::default())
+    View::of(session, status, options, cache)
 }
 
 /// Asserts that the headline contains all `expected` phrases and no `forbidden` one.

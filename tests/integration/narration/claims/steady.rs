@@ -1,11 +1,11 @@
 //! Tests that the headline gives one explanation for a stall, and keeps it for as long as the cause lasts. Only its
 //! observations and measured figures may change.
 
-use crate::claims::known_cases::{assert_says, view};
+use crate::claims::known_cases::{assert_says, cached_view, view};
 use consensus_engine::session::Session;
 use consensus_narration::headline::{Headline, Try};
 use consensus_presentation::player::Player;
-use consensus_presentation::view::ViewOptions;
+use consensus_presentation::view::{ViewCache, ViewOptions};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::account::{Observation, Sentence};
@@ -137,10 +137,13 @@ fn running(protocol: &str, model: Model) -> Session {
 /// Runs for `us` microseconds, and returns the successive texts of the headline.
 fn texts_during(session: &mut Session, us: u64) -> Vec<String> {
     let until = session.world().now() + us;
-    let mut texts = vec![text(&view(session).headline)];
+    let mut cache = ViewCache::default();
+    let mut texts = vec![text(&cached_view(session, &mut cache).headline)];
     while session.next_at().is_some_and(|at| at <= until) && session.step() {
-        texts.push(text(&view(session).headline));
+        texts.push(text(&cached_view(session, &mut cache).headline));
     }
+    // A visitor who opens a link to this moment has no cache.
+    texts.push(text(&view(session).headline));
     texts.dedup();
     texts
 }

@@ -10,6 +10,7 @@ use consensus_protocols::protocols::paxos::ballot::Ballot;
 use consensus_protocols::protocols::paxos::message::PaxosMessage;
 use consensus_protocols::protocols::paxos::variant::{Broken, VARIANTS};
 use consensus_protocols::protocols::paxos::{Paxos, PaxosTimer};
+use test_support::effort::TestEffort;
 use test_support::harness::{A, B, C, Cluster, n};
 
 /// Delivers the oldest message of this kind (and value) on the link, if there is one.
@@ -243,7 +244,7 @@ fn without_back_off_equal_delays_never_decide() {
         decided(&cluster)
     };
     assert!((0..50).all(|seed| run("correct", seed)));
-    assert!((0..50).all(|seed| !run("no-backoff", seed)));
+    assert!(TestEffort::new(5, 50).seeds().all(|seed| !run("no-backoff", seed)));
 }
 
 /// Variant P7. n2 asks for promises and crashes. Its ballot is higher than any that the others can choose.
