@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { pick } from "./choosers.mjs";
+import { sample } from "./effort.mjs";
 import {
   actOn, assertAccessible, assertQuiet, button, drawn, leaders, moment, nodes, open, playUntil, press, says, setUp,
   skipElection, until,
@@ -28,7 +29,7 @@ async function assertLegible(control) {
   assert(await control.evaluate((element) => element.scrollWidth <= element.clientWidth), "the label is cut off");
 }
 
-for (const [name, viewport] of Object.entries(WINDOWS)) {
+for (const [name, viewport] of sample(Object.entries(WINDOWS), 1)) {
   test(`on a ${name}, Undo names the last change, and Start again keeps the three choices`, async (t) => {
     const page = await visit(t, { viewport });
     await pick(page, "nodes", 3);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { extractText } from "unpdf";
+import { sample } from "./effort.mjs";
 import { assertAccessible, assertQuiet, button, eventually, runCli, headline, open, press, refused, scenarioFile, setUp } from "./lib.mjs";
 
 const CHAPTER = [
@@ -131,7 +132,7 @@ test("in the figures of a run, no text covers another one or leaves the paper", 
     } catch (error) {
       return { faults, bare, advice, refusal: error.message };
     }
-  }, CHAPTER.map(scenarioFile));
+  }, sample(CHAPTER).map(scenarioFile));
   assert.deepEqual(faults, []);
   assert.equal(bare, runCli("export", CHAPTER[0], "--bare", "--width-mm=120", "--messages=RequestVote"));
   assert.match(advice[0], /may still reveal the outcome/);

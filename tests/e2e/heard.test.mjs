@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { IS_QUICK } from "./effort.mjs";
 import { assertQuiet, button, drawn, eventually, nodes, open, says, setUp } from "./lib.mjs";
 
 /** @import { Page } from "playwright-core" */
@@ -174,7 +175,9 @@ const file = (/** @type {string} */ name) => JSON.parse(readFileSync(new URL(`..
 
 test("the core path is finished on a phone, by roles and names alone", async (t) => {
   const page = await visit(t, { address: "?page=lessons", viewport: { width: 390, height: 844 } });
-  for (const id of file("collection").groups[0].lessons) {
+  // Each lesson leads to the next, so the sample is the start of the path.
+  const lessons = file("collection").groups[0].lessons.slice(0, IS_QUICK ? 4 : Infinity);
+  for (const id of lessons) {
     const { title, steps } = file(id);
     await button(page, new RegExp(`^(Start|Next): ${title.replace("?", "\\?")}`)).click();
     for (const [place, step] of steps.entries()) {
@@ -189,7 +192,7 @@ test("the core path is finished on a phone, by roles and names alone", async (t)
     }
     await button(page, "Finish the lesson").click();
   }
-  await says(page.getByRole("main"), /11 of 11 done/);
+  await says(page.getByRole("main"), new RegExp(`${lessons.length} of 11 done`));
   assertQuiet(page);
 });
 

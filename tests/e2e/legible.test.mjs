@@ -10,7 +10,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { IS_QUICK } from "./effort.mjs";
+import { IS_QUICK, sample } from "./effort.mjs";
 import { actions, assertQuiet, choose, loaded, open, setUp } from "./lib.mjs";
 import { recordCanvasTexts, textFaults } from "./text-faults.mjs";
 
@@ -89,7 +89,8 @@ describe("no text of a scenario is cut off or overprinted", { concurrency: true 
       moments ??= page.evaluate(findMoments, { scenarios, between: Number(MOMENTS) });
       assert(ONLY || (await moments).length > 200);
       const faults = [];
-      const isShown = ({ scenario }) => ALL || ONLY || scenario % views.length === place;
+      const own = sample([...scenarios.keys()].filter((scenario) => scenario % views.length === place));
+      const isShown = ({ scenario }) => ALL || ONLY || own.includes(scenario);
       for (const moment of (await moments).filter(isShown)) {
         await page.evaluate(show, moment);
         faults.push(...(await page.evaluate(textFaults, rules)).map((fault) => `${view}: ${moment.name}: ${fault}`));
@@ -131,8 +132,7 @@ describe("no text of a run that is told by hand is cut off or overprinted", { co
   for (const [place, { name, viewport }] of BY_HAND.entries()) {
     test(name, async () => {
       const faults = [];
-      for (const [number, address] of STARTS.entries()) {
-        if (IS_QUICK && number % BY_HAND.length !== place) continue;
+      for (const [number, address] of sample([...STARTS.entries()], place)) {
         const page = await open(stage, { address, viewport, reducedMotion: "reduce", first: recordCanvasTexts });
         let state = number + 1;
         const pick = (count) => (state = (state * 48271) % 0x7fffffff) % count;
@@ -167,7 +167,7 @@ describe("no text of a run that is told by hand is cut off or overprinted", { co
 });
 
 describe("no text of a lecture plan's slide is cut off or overprinted", { concurrency: true }, () => {
-  for (const plan of ["lab", "models-and-faults", "paxos-and-raft", "total-order"]) {
+  for (const plan of sample(["lab", "models-and-faults", "paxos-and-raft", "total-order"], 2)) {
     test(plan, async () => {
       const { width, height, fixed } = VIEWS.projector;
       // The tiles beside a diagram have a smaller font than the stage.

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { sample } from "./effort.mjs";
 import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
@@ -88,7 +89,7 @@ test("a lecturer adds a slide without a run, and gives it a definition and a tab
   assertQuiet(page);
 });
 
-for (const width of [1440, 390]) {
+for (const width of sample([390, 1440])) {
   test(`a lecturer makes a lesson with two questions and three slides at ${width} px`, async (t) => {
     const page = await teach(t, width);
     const dialog = page.getByRole("dialog");

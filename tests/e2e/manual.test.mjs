@@ -10,6 +10,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
 import { attribute, elements as tags, find } from "../../tools/bundler/dom.mjs";
 import { render } from "../../tools/bundler/markdown.mjs";
+import { sample } from "./effort.mjs";
 import { assertAccessible, assertQuiet, button, closePages, eventually, runCli, headline, moment, open, serve, setUp, until } from "./lib.mjs";
 import { FILES, HTML, leadsSomewhere, PAGES, SECTIONS } from "./links.mjs";
 import { call, elements, frameOf, scheme } from "./notes.mjs";
@@ -125,7 +126,7 @@ test("a link to a source file opens its text", async (t) => {
 test("every run in the manual starts", async (t) => {
   const names = [...PAGES].filter(([, page]) => tags(page, "consensus-playground").length > 0).map(([name]) => name);
   assert(names.includes("index.html"));
-  for (const name of names) {
+  for (const name of sample(names)) {
     const page = await read(t, name);
     for (const element of await elements(page).all()) assert((await call(element, "load")).kind, name);
     await page.close();

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { promptCollector } from "../../www/scripts/frame/collector.js";
+import { sample } from "./effort.mjs";
 import { assertQuiet, button, drawn, loaded, open, says, setUp } from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
@@ -39,7 +40,7 @@ const SCREENS = [
   ["?page=position", []],
 ];
 
-for (const width of [1440, 390]) {
+for (const width of sample([1440, 390])) {
   test(`the emulation of :has() gives the same layout as the selector at ${width} px`, async () => {
     for (const [address, clicks] of SCREENS) {
       const page = await open(stage, { address, first: denyHasSelector, viewport: { width, height: 844 }, reducedMotion: "reduce" });

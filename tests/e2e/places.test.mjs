@@ -1,6 +1,7 @@
 // Finding one's way: the five places, the address of each screen, and the search.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { sample } from "./effort.mjs";
 import * as lib from "./lib.mjs";
 import { editor, write } from "./workbench.mjs";
 
@@ -45,7 +46,7 @@ const PAGES = [
 test("each page is in the menu of a phone, fits it, and is kept by a reload, by Share and by the back button", async (t) => {
   const page = await openPage(t, PHONE);
   const header = page.getByRole("banner");
-  for (const [place, tab, title] of PAGES) {
+  for (const [place, tab, title] of sample(PAGES)) {
     await button(header, "Menu").tap();
     await anchor(header, place).tap();
     if (tab) await anchor(header, tab).tap();

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { sample } from "./effort.mjs";
 import { assertAccessible, assertQuiet, button, choose, details, headline, open, press, refused, says, setUp } from "./lib.mjs";
 
 let stage;
@@ -20,7 +21,7 @@ test("on a phone, the link of each kind opens the question of native code, and a
   const questions = pinned.filter(({ seed }) => seed === "0");
   assert.equal(questions.length, 25);
   const page = await open(stage, { viewport: { width: 390, height: 740 }, hasTouch: true, reducedMotion: "reduce" });
-  for (const { kind, seed, ask, answer } of questions) {
+  for (const { kind, seed, ask, answer } of sample(questions)) {
     await page.goto(`${stage.host.url}?practice=${kind}&seed=${seed}`);
     await answers(page).waitFor();
     assert.equal(await page.locator("h1").innerText(), ask);

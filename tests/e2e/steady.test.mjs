@@ -1,6 +1,7 @@
 // In a low window, all five nodes stay in view, and neither they nor the buttons move when the text changes.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { sample } from "./effort.mjs";
 import { actOn, addFault, anchor, assertAccessible, assertQuiet, button, drawn, goTo, inspect, moment, open, press, says, setUp, until } from "./lib.mjs";
 
 const WINDOWS = { laptop: { width: 1366, height: 680 }, phone: { width: 390, height: 700 } };
@@ -24,8 +25,8 @@ async function positions(page) {
   return boxes.map(({ x, y, width, height }) => [x, y, width, height].map(Math.round));
 }
 
-for (const [name, viewport] of Object.entries(WINDOWS)) {
-  for (const protocol of ["raft", "zab", "pbft", "ben-or-log"]) {
+for (const [turn, [name, viewport]] of Object.entries(WINDOWS).entries()) {
+  for (const protocol of sample(["raft", "zab", "pbft", "ben-or-log"], 2 * turn)) {
     test(`on a ${name}, the nodes of ${protocol} stay in place in a beat and in a stall`, async (t) => {
       const page = await visit(t, { viewport, address: `?protocol=${protocol}` });
       const first = await positions(page);

@@ -1,6 +1,7 @@
 // Each view of the page at four sizes, in light and dark: accessible, nothing cut off, no small text.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { sample } from "./effort.mjs";
 import {
   assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, inspect, node, open, openFile, openScenario, press, setUp, until,
 } from "./lib.mjs";
@@ -48,8 +49,8 @@ const VIEWS = [
   }],
 ];
 
-/** Checks the view that is open at each size and in both themes. */
-async function examine(page, name) {
+/** Checks the view that is open at these sizes and in both themes. */
+async function examine(page, name, sizes) {
   const problems = [];
   const note = async (where, check) => {
     try {
@@ -58,7 +59,7 @@ async function examine(page, name) {
       problems.push(`${name}, ${where}: ${error.message}`);
     }
   };
-  for (const size of SIZES) {
+  for (const size of sizes) {
     await page.setViewportSize(size);
     await drawn(page);
     // These rows are higher than a small window. Only at the end of the page does the bar with the clock cover none of them.
@@ -91,9 +92,9 @@ async function examine(page, name) {
 test("axe-core finds nothing in any view, at any size, in light and dark", async () => {
   const page = await open(stage, { reducedMotion: "reduce", colorScheme: "light" });
   const problems = [];
-  for (const [name, show, hide] of VIEWS) {
+  for (const [turn, [name, show, hide]] of VIEWS.entries()) {
     await show?.(page);
-    problems.push(...(await examine(page, name)));
+    problems.push(...(await examine(page, name, sample(SIZES, turn))));
     await hide?.(page);
   }
   assert.deepEqual(problems, []);

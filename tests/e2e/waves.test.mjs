@@ -1,6 +1,7 @@
 // The lines that name the messages on the stage, and the stage at a high speed.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { sample } from "./effort.mjs";
 import { actOn, assertAccessible, assertQuiet, button, drawn, eventually, goesOn, runCli, inspect, moment, open, says, setUp, speed } from "./lib.mjs";
 
 let stage;
@@ -10,7 +11,7 @@ after(() => stage?.tearDown());
 const PHONE = { width: 390, height: 844 };
 
 test("each protocol names its messages in a fixed place on a phone, with Details", async () => {
-  for (const { id, messages } of JSON.parse(runCli("list")).protocols) {
+  for (const { id, messages } of sample(JSON.parse(runCli("list")).protocols)) {
     const page = await open(stage, { address: `?protocol=${id}`, viewport: PHONE });
     await page.locator("#show-details").dispatchEvent("click");
     const shown = await page.waitForFunction(() => {

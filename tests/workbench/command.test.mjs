@@ -17,6 +17,7 @@ const WRONG = wrongSolution("broadcast", MISTAKES.broadcast[0]);
 const exercise = exerciseFile("broadcast.json");
 write("right.js", RIGHT);
 write("wrong.js", WRONG);
+write("quick.json", JSON.stringify(withFewSeeds(exercise)));
 
 test("a pass says what was tried", () => {
   const { status, stdout } = command("exercise", "broadcast", "right.js");
@@ -73,7 +74,7 @@ test("a folder is marked student by student, whatever the others hand in", () =>
   write("class/Alan.js", "while (true) {}");
   write("class/Grace.txt", `My link: https://example.org/${engine.linkOfCode(WRONG)}`);
   write("class/Leslie.pdf", "%PDF");
-  const { status, stdout } = command("exercise", "broadcast", "--submissions", "class");
+  const { status, stdout } = command("exercise", "quick.json", "--submissions", "class");
   const expected = [
     /^name +passed +reason$/,
     /^'=cmd\.js +no +.*line 1: Error: \\u001b\[2J/,
@@ -85,7 +86,7 @@ test("a folder is marked student by student, whatever the others hand in", () =>
   ];
   expected.forEach((line, i) => assert.match(stdout.split("\n")[i], line));
   assert.equal(status, 0);
-  const csv = command("exercise", "broadcast", "--submissions", "class", "--csv").stdout.split("\r\n");
+  const csv = command("exercise", "quick.json", "--submissions", "class", "--csv").stdout.split("\r\n");
   assert.equal(csv[0], '\ufeff"Name","Solved","Verdict","Notes","Failing run"');
   assert.match(csv[1], /^"'=cmd\.js","no",".*line 1: Error: .*2J""\./);
   assert.match(csv[2], /^"Ada","yes","Passed\..*Random runs/);
@@ -95,14 +96,14 @@ test("a folder is marked student by student, whatever the others hand in", () =>
 test("a table of links is marked by the exercise's promises, not by the program's", () => {
   const modest = WRONG.replace('problem: "broadcast",', 'problem: "broadcast", promises: [],');
   write("class.csv", `Name;Link\nAda;${engine.linkOfCode(RIGHT)}\nAlan;${engine.linkOfCode(modest)}\nGrace;later\n`);
-  const marks = JSON.parse(command("exercise", "broadcast", "--submissions", "class.csv", "--json").stdout);
+  const marks = JSON.parse(command("exercise", "quick.json", "--submissions", "class.csv", "--json").stdout);
   assert.deepEqual(marks.map(({ name, status }) => `${name} ${status}`), ["Ada yes", "Alan no", "Grace unreadable"]);
   assert.equal(marks[1].verdict.property, "No duplication");
 });
 
 test("the marks of a table keep its other columns and its separator", () => {
   write("groups.csv", `Name;Student ID;Group;Link\nAda;007;=A1;${engine.linkOfCode(WRONG)}\nGrace;008;B;\n`);
-  const mark = (...flags) => command("exercise", "broadcast", "--submissions", "groups.csv", ...flags).stdout;
+  const mark = (...flags) => command("exercise", "quick.json", "--submissions", "groups.csv", ...flags).stdout;
   const csv = mark("--csv").split("\r\n");
   assert.equal(csv[0], '\ufeff"Name";"Student ID";"Group";"Solved";"Verdict";"Notes";"Failing run"');
   assert.match(csv[1], /^"Ada";"007";"'=A1";"no";".*No duplication.*;"#v2\.[\w-]+"$/);
@@ -114,7 +115,7 @@ test("the marks of a table keep its other columns and its separator", () => {
 test("of two columns with programs, the lecturer chooses one", () => {
   const [right, wrong] = [RIGHT, WRONG].map((code) => engine.linkOfCode(code));
   write("two.csv", `Name,Link 1,Link 2\nAda,${right},${wrong}\nAlan,${wrong},${right}\n`);
-  const mark = (...flags) => command("exercise", "broadcast", "--submissions", "two.csv", "--json", ...flags);
+  const mark = (...flags) => command("exercise", "quick.json", "--submissions", "two.csv", "--json", ...flags);
   const asked = mark();
   assert.equal(asked.status, 2);
   assert.match(asked.stderr, /choose with --answer-column$/m);

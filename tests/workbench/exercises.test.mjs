@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { describe, test } from "node:test";
+import { IS_QUICK, sample } from "../e2e/effort.mjs";
 import { engine, exerciseFile, INDEX, verdictOf, withFewSeeds } from "./engine.mjs";
 import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
 import { harmless } from "./mutation/harmless.mjs";
@@ -46,7 +47,7 @@ for (const { id, title, file } of INDEX.exercises) {
 
     test("the reference solution passes, and each search sees all its states", () => {
       assert.deepEqual([read.id, read.title], [id, title]);
-      const { passed, sentence, checked } = verdictOf(solution(id), { exercise });
+      const { passed, sentence, checked } = verdictOf(solution(id), { exercise: IS_QUICK ? withFewSeeds(exercise) : exercise });
       assert.ok(passed, sentence);
       assert.match(sentence, /^Passed\. .* does not prove .* Fixed runs.* Random runs: \d+ on 3 to 5 nodes.* In \d+ further runs/);
       const exhausted = checked.filter((part) => /^Search.* in all \d+ states/.test(part) && !/No node delivered/.test(part));
@@ -71,7 +72,7 @@ for (const { id, title, file } of INDEX.exercises) {
       });
     }
 
-    for (const style of STYLES[id] ?? []) {
+    for (const style of sample(STYLES[id] ?? [])) {
       test(`a solution that ${style.name} passes`, () => {
         const { passed, sentence } = verdictOf(wrongSolution(id, style), { exercise: withFewSeeds(exercise) });
         assert.ok(passed, sentence);
@@ -81,9 +82,9 @@ for (const { id, title, file } of INDEX.exercises) {
     test("a sample of the harmful mutants fails, and the list of the harmless ones is up to date", () => {
       const [mutants, listed] = [mutantsOf(solution(id)), harmless(id)];
       assert.deepEqual(listed.filter((name) => !mutants.some((mutant) => mutant.name === name)), []);
-      const sample = mutants.filter(({ name }) => !listed.includes(name)).filter((_, i) => i % SAMPLE === 0);
-      assert.ok(sample.length >= 2);
-      assert.deepEqual(sample.filter(({ code }) => verdictOf(code, { exercise }).passed).map(({ name }) => name), []);
+      const tried = mutants.filter(({ name }) => !listed.includes(name)).filter((_, i) => i % SAMPLE === 0);
+      assert.ok(tried.length >= 2);
+      assert.deepEqual(tried.filter(({ code }) => verdictOf(code, { exercise }).passed).map(({ name }) => name), []);
     });
   });
 }
