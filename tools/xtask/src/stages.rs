@@ -63,9 +63,9 @@ struct Suite {
 
 const SHORT: Suite = Suite {
     parallel: [
-        &[Stage::new("native", 7, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[Preparation {
+        &[Stage::new("native", 10, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[Preparation {
             label: "compile",
-            minutes: 6,
+            minutes: 9,
             run: || run(cargo(NATIVE_TEST_ARGS).arg("--no-run")),
         }])],
         &[
@@ -95,12 +95,12 @@ const ALL: Suite = Suite {
         ],
         &[
             Stage::new("page", 14, Tool::FOR_PAGE, |_| page::build(Build::Release)),
-            Stage::new("workbench", 6, &[Tool::Node, Tool::NpmPackages], workbench),
+            Stage::new("workbench", 3, &[Tool::Node, Tool::NpmPackages], workbench),
         ],
     ],
     afterwards: &[Stage::new(
         "end-to-end",
-        30,
+        22,
         &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
         end_to_end,
     )],
@@ -125,7 +125,7 @@ const SLOW: Suite = Suite {
             &[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Mkdocs, Tool::VitePress],
             site_generators,
         ),
-        Stage::new("full-counts", 35, Tool::FOR_END_TO_END, full_counts),
+        Stage::new("full-counts", 40, Tool::FOR_END_TO_END, full_counts),
         Stage::new("fresh-seeds", 90, &[], fresh_seeds),
         // Use one thread, because some of these tests need gigabytes of memory.
         Stage::new("ignored", 120, &[], |totals| {
