@@ -11,7 +11,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
-import { IS_QUICK, sample } from "../e2e/effort.mjs";
+import { IS_QUICK } from "../e2e/effort.mjs";
 import { engine, verdictOf } from "./engine.mjs";
 
 const FULL_WALKS = Number(process.env.WALKS ?? 100);
@@ -36,10 +36,10 @@ function exerciseFor(code, links, count) {
 }
 
 // Zab closes a channel when messages overtake each other, so only ordered links let its walks get far.
-const PROGRAMS = [...["paxos", "multi-paxos", "raft", "vr", "zab", "pbft"].map((id) => [id, "any-order"]), ["zab", "in-order"]];
-
-for (const program of PROGRAMS) {
-  const [id, links] = program;
+for (const [id, links] of [
+  ...["paxos", "multi-paxos", "raft", "vr", "zab", "pbft"].map((id) => [id, "any-order"]),
+  ["zab", "in-order"],
+]) {
   describe(`${id} on links in ${links}`, () => {
     const code = readFileSync(new URL(`from-lines/${id}.js`, import.meta.url), "utf8");
 
@@ -49,7 +49,6 @@ for (const program of PROGRAMS) {
       assert.equal(walks, WALKS, sentence);
     });
 
-    if (!sample(PROGRAMS).includes(program)) return;
     test("the walks get far enough to show that two nodes are too few for a quorum", () => {
       const broken = code.replaceAll(/ctx\.majority|quorum\(ctx\)/g, "2");
       const { stage, sentence } = verdictOf(broken, { exercise: exerciseFor(code, links, FULL_WALKS) });
