@@ -1,6 +1,6 @@
 // The scenarios, the runs that are told by hand and the slides of the playground are legible on a projector, in a frame and on a phone. The native test of the layout checks
 // the boxes of thousands of moments; this one checks that the browser keeps its texts within them, so the views share the
-// scenarios among them.
+// scenarios among them. By default, each view shows a sample of its share: see `effort.mjs`.
 //
 // ALL=1 shows every scenario in every view, VIEWS="projector,wide projector" chooses other views, MOMENTS=6 adds moments between
 // the opening and the end, ONLY=paxos chooses scenarios by a pattern and shows them in every view, and SHOTS=folder keeps a
