@@ -65,7 +65,7 @@ async function show({ link, hash } = {}) {
   for (let before, calm = 0; calm < 2; before = page.innerHTML) {
     await frame();
     // The rows are measured again in a timer, which a busy browser runs only after several frames.
-    calm = page.innerHTML === before && window.dueTimers.size === 0 ? calm + 1 : 0;
+    calm = page.innerHTML === before && window.clock.dueTimers.size === 0 ? calm + 1 : 0;
   }
   document.getAnimations().forEach((animation) => animation.finish());
 }

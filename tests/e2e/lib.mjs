@@ -5,7 +5,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { noteDueTimers, paceActions } from "./pace.mjs";
+import { installClock } from "./clock.mjs";
+import { installCatchUp, paceActions } from "./pace.mjs";
 import { serve } from "./server.mjs";
 
 export { serve };
@@ -23,6 +24,12 @@ export const FLAGS = [
   "--disable-sync",
   "--no-first-run",
 ];
+
+/**
+ * A test's page is closed before optimising its code pays off, so V8 optimises only what runs for long. Benchmarks do not
+ * run under `node --test`, and keep the browser's defaults.
+ */
+const TEST_FLAGS = process.env.NODE_TEST_CONTEXT ? ["--js-flags=--wasm-tiering-budget=500000000"] : [];
 
 const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 /** The longest time that a test waits, ms. It is long enough for slow machines; only a failing test waits so long. */
@@ -47,7 +54,7 @@ export function launch({ flags = [] } = {}) {
     executablePath: browserPath(),
     headless: true,
     timeout: PATIENCE,
-    args: [...FLAGS, ...flags],
+    args: [...FLAGS, ...TEST_FLAGS, ...flags],
   });
 }
 
@@ -76,7 +83,7 @@ export async function open({ host, browser }, { address = "", url, first, ...opt
   context.setDefaultTimeout(PATIENCE);
   // A service worker would fetch the whole site for each test. Playwright's own way to block it prints a warning.
   if (options.serviceWorkers !== "allow") await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
-  await context.addInitScript(noteDueTimers);
+  await context.addInitScript(`(${installClock})(); (${installCatchUp})();`);
   if (first) await context.addInitScript(first);
   const page = await context.newPage();
   paceActions(page);
@@ -116,7 +123,7 @@ export const drawn = (page, frames = 3) =>
       new Promise((done) => {
         let uncounted = 50;
         const isLoading = () => document.querySelector("[data-loading] [data-event]");
-        const isBusy = () => isLoading() || (window.dueTimers?.size > 0 && uncounted-- > 0);
+        const isBusy = () => isLoading() || (window.clock?.dueTimers.size > 0 && uncounted-- > 0);
         const next = () => (isBusy() || frames-- > 0 ? requestAnimationFrame(next) : done());
         next();
       }),

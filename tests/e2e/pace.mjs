@@ -1,22 +1,13 @@
 // Keeps a test from getting ahead of the page. Yew goes on in a timer when it has worked for 16 ms, so on a busy machine an
 // action can return before its result is rendered. A person looks before the next action, and so does a test.
 
-/** Runs in the page before its scripts, and keeps the timers without a delay in `window.dueTimers`. */
-export function noteDueTimers() {
-  const { setTimeout, clearTimeout } = window;
-  const due = (window.dueTimers = new Set());
-  window.setTimeout = (act, delay, ...more) => {
-    if (delay !== 0) return setTimeout(act, delay, ...more);
-    const id = setTimeout(() => (due.delete(id), act(...more)), 0);
-    due.add(id);
-    return id;
-  };
-  window.clearTimeout = (id) => (due.delete(id), clearTimeout(id));
+/** Runs in the page before its scripts, and defines `window.catchUp`. */
+export function installCatchUp() {
   window.catchUp = async () => {
     const waitsForCode = () => !window.isCodeWithheld && document.querySelector(".still-loading:not(:empty, .not-loaded ~ *)");
     while (waitsForCode()) await new Promise((done) => setTimeout(done, 10));
     // A long search never runs out of timers.
-    for (let turn = 0; due.size > 0 && turn < 10; turn += 1) await new Promise((done) => setTimeout(done, 0));
+    for (let turn = 0; window.clock.dueTimers.size > 0 && turn < 10; turn += 1) await new Promise((done) => setTimeout(done));
   };
 }
 

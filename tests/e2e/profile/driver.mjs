@@ -15,35 +15,7 @@ export function installDriver() {
   const realFetch = window.fetch;
   window.fetch = (...parameters) => ((requests += 1), realFetch(...parameters).finally(() => (requests -= 1)));
 
-  // Animation frames come from the browser as usual, and in between from `wait`, which skips time.
-  const callbacks = [];
-  let skippedMs = 0;
-  const [realFrame, realNow] = [requestAnimationFrame.bind(window), performance.now.bind(performance)];
-  performance.now = () => realNow() + skippedMs;
-  const frame = () => callbacks.splice(0).forEach((callback) => callback(performance.now()));
-  // Keep a single request, or each skipped frame would add one more to every real frame.
-  let request;
-  window.requestAnimationFrame = (callback) => {
-    callbacks.push(callback);
-    cancelAnimationFrame(request);
-    return (request = realFrame(frame));
-  };
-
-  // After a slow render, Yew continues from a timer without delay. `scheduler.yield` would starve it, and stop all rendering.
-  const dueTimers = new Map();
-  const [realSetTimeout, realClearTimeout] = [setTimeout, clearTimeout];
-  window.clearTimeout = (id) => (dueTimers.delete(id), realClearTimeout(id));
-  window.setTimeout = (callback, ms, ...parameters) => {
-    const fire = () => (clearTimeout(id), callback(...parameters));
-    const id = realSetTimeout(fire, ms);
-    if (!ms) dueTimers.set(id, fire);
-    return id;
-  };
-  async function nextTask() {
-    await scheduler.yield();
-    for (const id of [...dueTimers.keys()]) dueTimers.get(id)?.();
-  }
-
+  const { nextTask, realFrame, skip } = window.clock;
   const all = (selector) => [...document.querySelectorAll(selector)];
   const isLoading = () => requests > 0 || !document.querySelector("[data-event]") || /^(One moment|Loading).* …$/.test(document.querySelector("h1")?.textContent);
 
@@ -53,19 +25,13 @@ export function installDriver() {
 
     /** Waits until the screen has its files and its size. */
     async settle() {
-      do await new Promise(realFrame);
+      do await realFrame();
       while (isLoading());
-      await new Promise(realFrame);
+      await realFrame();
     },
 
     /** Lets this much of the visitor's time pass. */
-    async wait(ms) {
-      for (let left = ms; left > 0 && callbacks.length > 0; left -= FRAME_MS) {
-        skippedMs += FRAME_MS;
-        frame();
-        await nextTask();
-      }
-    },
+    wait: skip,
 
     async play(ms) {
       await driver.click("#play[aria-label^=Play]");
