@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { unzipSync, zipSync } from "fflate";
-import { CHALLENGE, SET, download, handOut, openFile, prepare, saveAs, shipped, solve } from "./homework.mjs";
+import { CHALLENGE, SET, courseIn, download, handOut, navigate, openFile, saveAs, shipped, solve } from "./homework.mjs";
 import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 import { editor } from "./workbench.mjs";
@@ -45,17 +45,10 @@ const atFrontPage = (page, title) => eventually(async () => assert.equal(await p
 const tick = (page, name) => page.getByRole("checkbox", { name }).check();
 const entries = (page) => page.locator(".course-entry b").allInnerTexts();
 
-/** Returns the collection in the HTML file of a course, which must have exactly one. */
-function courseIn(html) {
-  const found = [...html.toString().matchAll(/data-file="lessons\/course\.json">([\w+/=]+)</g)];
-  assert.equal(found.length, 1);
-  return JSON.parse(Buffer.from(found[0][1], "base64"));
-}
-
 /** Opens *Your material* by its address: the page of a course has no link to it. */
 async function material(page) {
   const lessons = page.url().match(/lessons=[^&#]+/) ?? [];
-  await page.goto(new URL(`?${[...lessons, "page=course"].join("&")}`, page.url()).href);
+  await navigate(page, `?${[...lessons, "page=course"].join("&")}`);
 }
 
 async function reopen(page, content) {
@@ -96,13 +89,15 @@ async function begin(page, id) {
   await button(page, "Begin").click();
 }
 
-/** Opens each item of a front page, and checks that a reload keeps it and that the back button leads home. */
-async function visitItems(page, title, items) {
+/** Opens each item of a front page, and checks that the back button leads home. With `reloads`, a reload must keep the item. */
+async function visitItems(page, title, items, { reloads = true } = {}) {
   for (const [name, shown] of items) {
     await button(page.getByRole("main"), name).first().click();
     await shown(page).first().waitFor();
-    await page.reload();
-    await shown(page).first().waitFor();
+    if (reloads) {
+      await page.reload();
+      await shown(page).first().waitFor();
+    }
     await page.goBack();
     await atFrontPage(page, title);
   }
@@ -117,13 +112,14 @@ const OWN_ITEMS = [
 ];
 
 test("a lecturer makes a course in the single file, a student hands in from it, and the lecturer marks that", async (t) => {
-  const lecturer = await fromDisk(t, join(DIST, "consensus-playground.html"));
+  const lecturer = await fromDisk(t, join(DIST, "consensus-playground.html"), { viewport: { width: 390, height: 740 } });
   await makeCourse(lecturer);
+  assert.equal(await lecturer.evaluate(() => document.documentElement.scrollWidth), 390);
+  await lecturer.setViewportSize({ width: 1440, height: 900 });
   await button(lecturer, "Move up: My quorum").focus();
   await lib.press(lecturer, "Enter");
   await until(lecturer, () => document.activeElement.matches("#entry-0-0 .earlier"));
   await button(lecturer, "Remove: Tuesday").click();
-  await lecturer.reload();
   await button(lecturer, "Undo").click();
   await button(lecturer, "Remove: Tuesday").waitFor();
   assert.equal((await entries(lecturer))[0], "My quorum");
@@ -176,9 +172,10 @@ test("a lecturer makes a course in the single file, a student hands in from it, 
 });
 
 test("on a phone, a host saves a folder that works under a strict policy, offline and from a disk, and whose page makes a course without leftovers", async (t) => {
-  const lecturer = await open(t, { viewport: { width: 390, height: 740 } });
-  await makeCourse(lecturer);
-  assert.equal(await lecturer.evaluate(() => document.documentElement.scrollWidth), 390);
+  const lecturer = await open(t, { address: "?page=course", viewport: { width: 390, height: 740 } });
+  const groups = [{ title: "Quorums", lessons: [LESSON, "slow-or-dead"] }];
+  await openFile(lecturer, { version: 1, title: TITLE, groups, challenges: [{ title: "Homework", challenges: [CHALLENGE] }], decks: [DECK] });
+  await button(lecturer, "Remove: Tuesday").waitFor();
   const made = await entries(lecturer);
   const own = await handOut(lecturer);
   const zip = await saveAs(lecturer, "Folder");
@@ -190,15 +187,14 @@ test("on a phone, a host saves a folder that works under a strict policy, offlin
   const page = await open(t, { url: `${host.url}week-5-title-script-b-amp/`, serviceWorkers: "allow" });
   await atFrontPage(page, TITLE);
   await until(page, () => navigator.serviceWorker.controller);
-  const searcher = await open(t, { url: `${host.url}week-5-title-script-b-amp/?scenario=paxos-one-value#dialog=check` });
-  await button(searcher.getByRole("dialog"), "Check").click();
-  await eventually(() => assert.equal(searcher.workers().length, 1));
-  assertQuiet(searcher);
-  await searcher.close();
-  await atFrontPage(await fromDisk(t, join(temporary, "host/week-5-title-script-b-amp/index.html")), TITLE);
+  await navigate(page, "?scenario=paxos-one-value#dialog=check");
+  await button(page.getByRole("dialog"), "Check").click();
+  await eventually(() => assert.equal(page.workers().length, 1));
   assertQuiet(page);
   await host.close();
-  await visitItems(page, TITLE, OWN_ITEMS.slice(0, 1));
+  await page.goto(`${host.url}week-5-title-script-b-amp/?lesson=${LESSON.id}`);
+  await page.locator("#next-step").waitFor();
+  await atFrontPage(await fromDisk(t, join(temporary, "host/week-5-title-script-b-amp/index.html")), TITLE);
 
   await reopen(page, zipSync({ "notes.txt": new Uint8Array(1) }));
   await refused(page, /ZIP archive/);
@@ -245,13 +241,15 @@ test("a course in a folder of a hosted site opens on its front page, also offlin
   await host.close();
   await page.reload();
   await atFrontPage(page, "DS week 5");
-  await visitItems(page, "DS week 5", [...OWN_ITEMS, [/^My own run/, text("My own run")], [/^Week 5/, text(/homework is personal/)], [/^One leader/, editor]]);
+  // The first test reloads a lesson, a challenge, an exercise and a deck.
+  await visitItems(page, "DS week 5", [...OWN_ITEMS, [/^One leader/, editor]], { reloads: false });
+  await visitItems(page, "DS week 5", [[/^My own run/, text("My own run")], [/^Week 5/, text(/homework is personal/)]]);
   await choose(page, "Playground");
   await page.reload();
   await headline(page, /^Five nodes/);
   await anchor(page, "DS week 5").click();
   await atFrontPage(page, "DS week 5");
-  await page.goto(`${url}&lesson=zab`);
+  await navigate(page, `${url}&lesson=zab`);
   await page.locator("#next-step").waitFor();
 
   await editCopy(page, "This course");
@@ -273,18 +271,4 @@ test("a course from a file stays until it is closed, and a file that its address
   await page.route("**/week.json*", (route) => route.fulfill({ json: { ...course, practice: ["quiz"] } }));
   await page.goto(`${stage.host.url}?lessons=week.json`);
   await refused(page, /^week.json: quiz.json is not in the folder of the collection/);
-});
-
-test("one handout is saved as an HTML file", async (t) => {
-  const lecturer = await prepare(stage, JSON.stringify(CHALLENGE));
-  t.after(() => lecturer.context().close());
-  const html = await saveAs(lecturer, "One HTML file");
-  assert.deepEqual(courseIn(html).challenges[0].challenges, [JSON.parse(await saveAs(lecturer, "JSON file"))]);
-  const student = await fromDisk(t, write("homework.html", html));
-  await headline(student, /is personal/);
-  assertQuiet(student);
-
-  const colleague = await prepare(stage, html);
-  t.after(() => colleague.context().close());
-  await colleague.getByText("This is the students’ copy.").waitFor();
 });

@@ -1,7 +1,10 @@
 // What lecturers and students do with homework, for the tests of the page and of SCORM packages.
-import { readFileSync } from "node:fs";
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
-import { button, headline, node, open, speed } from "./lib.mjs";
+import { button, drawn, headline, node, open, speed } from "./lib.mjs";
 
 /** Returns the content of a file in `www/`. */
 export const shipped = (path) => JSON.parse(readFileSync(new URL(`../../www/${path}`, import.meta.url), "utf8"));
@@ -16,6 +19,25 @@ export const SET = {
   pass: 2,
 };
 
+/** Stands in for the single file in a SCORM package whose program a test does not need. */
+export const EMPTY_PAGE = `<!doctype html><html><head><link rel="icon" href="data:,"></head><body data-file=""></body></html>`;
+
+/** Goes to an address without loading the program again. The address must keep the page's `lessons` and `view`. */
+export async function navigate(page, address) {
+  await page.evaluate((address) => {
+    history.pushState(null, "", address);
+    dispatchEvent(new PopStateEvent("popstate"));
+  }, address);
+  await drawn(page);
+}
+
+/** Returns the collection in the HTML file of a course, which must have exactly one. */
+export function courseIn(html) {
+  const found = [...html.toString().matchAll(/data-file="lessons\/course\.json">([\w+/=]+)</g)];
+  assert.equal(found.length, 1);
+  return JSON.parse(Buffer.from(found[0][1], "base64"));
+}
+
 export const upload = (page, content) =>
   page.locator("input[type=file]:not(#class-list *)").setInputFiles({ name: "file", mimeType: "text/plain", buffer: Buffer.from(content) });
 
@@ -25,10 +47,20 @@ export async function download(page, name) {
   return readFileSync(await file.path());
 }
 
+/** Writes a file that is deleted when the process ends, and returns its path. */
+function temporaryFile(bytes) {
+  const folder = mkdtempSync(join(tmpdir(), "upload-"));
+  process.once("exit", () => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "file"), bytes);
+  return join(folder, "file");
+}
+
 /** Gives a file to the button *Open a file*. `content` is its bytes, its text or its JSON. */
 export function openFile(page, content, label = "Open a file") {
   const buffer = Buffer.from(typeof content === "string" || content instanceof Uint8Array ? content : JSON.stringify(content));
-  return page.locator(`input[type=file][aria-label="${label}"]`).setInputFiles({ name: "file", mimeType: "text/plain", buffer });
+  // Playwright takes seconds to copy a large buffer into the page, whereas the browser reads a path itself.
+  const file = buffer.length > 1_000_000 ? temporaryFile(buffer) : { name: "file", mimeType: "text/plain", buffer };
+  return page.locator(`input[type=file][aria-label="${label}"]`).setInputFiles(file);
 }
 
 /** Goes from an editor to the forms of its handout, and returns the bytes of the lecturer's copy. */

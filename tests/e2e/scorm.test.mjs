@@ -1,4 +1,5 @@
 // SCORM packages in a learning platform's frame, with the runtime `scorm-again` and with Moodle's rules.
+// The tests of the launcher alone package an empty page, and report its results themselves.
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,8 +8,8 @@ import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
-import { answerSet, CHALLENGE, prepare, saveAs, SET, shipped, solve } from "./homework.mjs";
-import { assertQuiet, button, eventually, runCli, headline, open, says, serve, setUp } from "./lib.mjs";
+import { answerSet, CHALLENGE, EMPTY_PAGE, prepare, saveAs, SET, shipped, solve } from "./homework.mjs";
+import { assertQuiet, button, eventually, runCli, headline, open, says, serve, setUp, until } from "./lib.mjs";
 import { interactionsReport, MOODLE } from "./moodle.mjs";
 import { DIST } from "./server.mjs";
 
@@ -68,6 +69,12 @@ async function visit(cmi = {}) {
   return { page, frame: page.frameLocator("iframe").frameLocator("iframe"), read, leave };
 }
 
+/** Dispatches the event with which the page in a package reports a result to the launcher. */
+const report = (frame, detail) => frame.locator("html").evaluate((_, detail) => dispatchEvent(new CustomEvent("playground-result", { detail })), detail);
+
+const PASSED_SET = { kind: "practice-set", id: SET.id, link: "#v2.answers", score: { right: 3, of: 3, pass: SET.pass } };
+const installEmptySet = () => install(scormPackage({ document: JSON.stringify(SET), page: EMPTY_PAGE }));
+
 function saved(content) {
   writeFileSync(join(folder, "own.json"), JSON.stringify(content));
   return join(folder, "own.json");
@@ -88,8 +95,9 @@ test("the page packages a challenge as a handout, which passes only when it is s
   assert.deepEqual(manifest, [0, [shown, shown], Object.keys(files).slice(1)]);
   const packed = [...files["playground.html"].matchAll(/data-file="([^"]+\.(?:json|js))"( data-gzip="")?>([^<]*)</g)];
   const content = ([, , zipped, text]) => (zipped ? gunzipSync(Buffer.from(text, "base64")) : Buffer.from(text, "base64")).toString();
-  assert.match(packed.map(content).join(), /"handout":true/);
-  assert.doesNotMatch(packed.map(content).join(), /"solution"/);
+  const contents = packed.map(content).join();
+  assert.match(contents, /"handout":true/);
+  assert.doesNotMatch(contents, /"solution"/);
 
   const { frame, read, leave } = await visit();
   await says(frame.locator("#student"), /s1/);
@@ -97,6 +105,9 @@ test("the page packages a challenge as a handout, which passes only when it is s
   await eventually(async () => assert.match((await read()).comments, /&impossible/));
   assert.equal((await read()).core.lesson_status, "incomplete");
   await frame.locator("#again").click();
+  await frame.locator("#claim").click();
+  await frame.locator("#again").click();
+  assert.match((await read()).comments, /^#v2\.\S+&impossible $/, "a repeated claim is handed in once");
   await solve(frame);
   const { core, comments } = await leave();
   assert.deepEqual([core.lesson_status, core.score.raw], ["passed", "100"]);
@@ -129,20 +140,21 @@ test("a practice set reports its score, and its page does not solve it", async (
   await headline(frame, /^Hand in/);
   const solveByScript = async (_, set) => (await globalThis.playgroundFiles.load("consensus-playground.js")).solution(set, { student: "s1" });
   await assert.rejects(frame.locator("html").evaluate(solveByScript, SET), /students’ copy does not mark/);
-  const { core } = await leave();
+  const { core, comments } = await leave();
   assert.deepEqual([core.lesson_status, core.score.raw], ["failed", "33.33"]);
+  assert.match(comments, /^#v2\.\S+ $/);
 });
 
 test("a collection hands in the link of each challenge, and each one once", async () => {
   const challenges = ["first", "second"].map((id) => ({ ...CHALLENGE, id }));
   const document = runCli("handout", saved({ version: 1, title: "Week", challenges: [{ title: "Both", challenges }] }));
-  install(scormPackage({ document, page: PAGE }));
+  install(scormPackage({ document, page: EMPTY_PAGE }));
   const { frame, leave } = await visit({ comments: "#v2.earlier " });
-  await frame.locator("#claim").click();
-  await frame.locator("#again").click();
-  await frame.locator("#claim").click();
-  await frame.locator("#again").waitFor();
-  assert.match((await leave()).comments, /^#v2\.earlier #v2\.\S+&impossible $/);
+  assert.equal(await frame.locator("html").evaluate(() => location.search), "?challenge=first&student=s1");
+  const claim = { kind: "claim", id: "first", link: "#v2.claim&impossible" };
+  await report(frame, claim);
+  await report(frame, claim);
+  assert.equal((await leave()).comments, "#v2.earlier #v2.claim&impossible ");
 });
 
 test("a course opens on its front page, and counts its practice set beside its challenge", async () => {
@@ -181,16 +193,16 @@ async function visitMoodle(activity = {}) {
   return { page, launcher, frame: launcher.frameLocator("iframe"), status: launcher.locator("[role=status]"), server, leave };
 }
 
-const rightAnswers = () => runCli("grade", saved(SET), "--solution", "--student", "s1");
 const result = (stored) => [stored["cmi.core.lesson_status"], stored["cmi.core.score.raw"]];
 
-/** Answers the set in Moodle after `fail` has broken something, and returns the visit once it warns. */
+/** Passes the set in Moodle after `fail` has broken something, and returns the visit once it warns. */
 async function loseResult(fail) {
-  install(scormPackage({ document: JSON.stringify(SET), page: PAGE }));
+  installEmptySet();
   const visit = await visitMoodle();
-  await visit.frame.locator(".answers").waitFor();
+  // The launcher's first request finds out whether it may ask the server at all.
+  await until(visit.page, () => frames[0].performance.getEntriesByType("resource").some(({ initiatorType }) => initiatorType === "fetch"));
   await fail(visit.page);
-  await answerSet(visit.frame, rightAnswers());
+  await report(visit.frame, PASSED_SET);
   await says(visit.status, /has not received your result/);
   assert.deepEqual(result(await visit.server()), ["incomplete", undefined]);
   return visit;
@@ -200,7 +212,7 @@ async function assertReceived({ page, status, server }) {
   await says(status, /has received your result: 100 of 100 points/);
   const stored = await server();
   assert.deepEqual([...result(stored), stored["cmi.core.score.max"], stored["cmi.core.exit"]], ["passed", "100", "100", "suspend"]);
-  assert.match(stored["cmi.interactions.0.student_response"], /^#\S+$/);
+  assert.equal(stored["cmi.interactions.0.student_response"], PASSED_SET.link);
   assert.equal(stored["cmi.comments"].trim(), stored["cmi.interactions.0.student_response"]);
   await page.context().close();
 }
@@ -242,15 +254,14 @@ test("a result that Moodle refuses keeps its warning until it is received", asyn
 });
 
 test("a visit for review or as a preview says that it does not count", async () => {
-  install(scormPackage({ document: JSON.stringify(SET), page: PAGE }));
+  installEmptySet();
   const failed = { "cmi.core.lesson_status": "failed", "cmi.core.score.raw": "0" };
   for (const [activity, reason, left] of [
     [{ stored: failed }, /does not count: your attempt has ended as “failed”.*start a new attempt/, failed],
     [{ preview: true }, /does not count: it is a preview.*“Maximum grade” at 100/, { "cmi.core.lesson_status": "browsed" }],
   ]) {
     const { frame, status, leave } = await visitMoodle(activity);
-    await answerSet(frame, rightAnswers());
-    await headline(frame, /^Hand in/);
+    await report(frame, PASSED_SET);
     await says(status, reason);
     assert.deepEqual(await leave(), left);
   }
@@ -259,36 +270,38 @@ test("a visit for review or as a preview says that it does not count", async () 
 test("Moodle's interactions report can be marked, unless its standard mode refuses the link", async () => {
   const second = { ...CHALLENGE, id: "second" };
   const week = { version: 1, title: "Week", challenges: [{ title: "Both", challenges: [CHALLENGE, second] }] };
-  install(scormPackage({ document: runCli("handout", saved(week)), page: PAGE }));
-  const reports = [];
-  for (const standard of [false, true]) {
+  const document = runCli("handout", saved(week));
+  async function handIn(page, standard, solveIn) {
+    install(scormPackage({ document, page }));
     const { frame, status, leave } = await visitMoodle({ standard, stored: { "cmi.suspend_data": "00?challenge=second&student=s1" } });
-    await solve(frame);
+    await solveIn(frame);
     await says(status, /has received your result: 50 of 100 points/);
     const stored = await leave();
     assert.deepEqual(result(stored), ["incomplete", "50"]);
-    reports.push([interactionsReport(stored), stored["cmi.comments"].trim()]);
+    return stored;
   }
-  writeFileSync(join(folder, "report.txt"), reports[0][0]);
+
+  writeFileSync(join(folder, "report.txt"), interactionsReport(await handIn(PAGE, false, solve)));
   const [mark] = JSON.parse(runCli("grade", saved(second), "--submissions", join(folder, "report.txt"), "--json"));
   assert.deepEqual([mark.status, mark.id], ["met", "s1"]);
-  const [report, link] = reports[1];
-  assert.equal(report.includes(link), link.length <= 255);
+
+  for (const length of [255, 256]) {
+    const link = "#v2.".padEnd(length, "A");
+    const stored = await handIn(EMPTY_PAGE, true, (frame) => report(frame, { kind: "challenge", id: second.id, link }));
+    assert.deepEqual([stored["cmi.comments"].trim(), interactionsReport(stored).includes(link)], [link, length <= 255]);
+  }
 });
 
 test("a result counts after the package has returned from the back/forward cache", async () => {
-  const lecturer = await prepare(stage, JSON.stringify(CHALLENGE));
-  install(await saveAs(lecturer, "SCORM"));
-  await lecturer.context().close();
+  installEmptySet();
   for (const reconnects of [true, false]) {
     const { page, frame, read } = await visit();
-    await says(frame.locator("#student"), /s1/);
     await page.evaluate((reconnects) => {
       // By the standard, a finished visit cannot begin again, but some platforms allow it.
       if (reconnects) window.API.LMSFinish = window.API.LMSInitialize = () => "true";
       for (const name of ["pagehide", "pageshow"]) frames[0].dispatchEvent(new PageTransitionEvent(name, { persisted: true }));
     }, reconnects);
-    await solve(frame);
+    await report(frame, PASSED_SET);
     if (!reconnects) {
       await says(page.frameLocator("iframe").locator("p"), /has ended this visit/);
       await page.waitForFunction(() => Object.keys(localStorage).some((name) => name.includes(":unconfirmed:")));
