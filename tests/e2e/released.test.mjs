@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { download, openFile, upload } from "./homework.mjs";
-import { anchor, assertQuiet, button, choose, headline, moment, open, reaches, says, setUp } from "./lib.mjs";
+import { download, navigate, openFile, upload } from "./homework.mjs";
+import { anchor, assertQuiet, button, choose, eventually, headline, moment, open, says, setUp } from "./lib.mjs";
 import { captionsOfElement, stepsOfLesson, stopsOfDeck } from "./released.mjs";
 import { editor } from "./workbench.mjs";
 
@@ -29,73 +29,71 @@ test("a JavaScript program of 94759b9 gets the results that it got then", async 
   await page.context().close();
 });
 
-async function showsProgress(commit) {
-  const text = stored(`${commit}/progress.json`);
-  const page = await open(stage, { reducedMotion: "reduce" });
-  await page.evaluate((text) => localStorage.setItem("progress", text), text);
-  await page.reload();
-  await choose(page, "Lessons");
-  const progress = JSON.parse(text);
-  for (const id of progress.lessons) await page.locator(`[data-lesson="${id}"] .done`).waitFor();
-  await page.getByText(new RegExp(`\\b${progress.challenges.length} of \\d+ challenges`)).waitFor({ state: "attached" });
-  assertQuiet(page);
-  await page.context().close();
-}
-
-for (const commit of ["94759b9", "84d26dc"]) {
-  test(`the progress that ${commit} stored in the browser is shown`, () => showsProgress(commit));
-}
-
-test("a draft in the form that 84d26dc stored is opened", async () => {
-  const text = stored("84d26dc/draft.json");
-  const page = await open(stage, { reducedMotion: "reduce" });
-  await page.evaluate((text) => localStorage.setItem("workbench:broadcast", text), text);
-  await page.goto(`${stage.host.url}?workbench=broadcast`);
-  await says(editor(page), /my draft/);
-  assertQuiet(page);
-  await page.context().close();
-});
-
-for (const commit of ["4c40431", "d673a65", "94759b9", "9c5e5465", "cbdc340a", "84872921"]) {
-  test(`a link of ${commit} opens the same run on the page`, async () => {
-    const { link, events, hash } = JSON.parse(stored(`${commit}/links.jsonl`).split("\n")[0]);
-    const page = await open(stage, { address: `?view=embed${link}`, reducedMotion: "reduce" });
-    await reaches(page, events);
-    assert.equal((await moment(page)).hash, hash);
-    await page.context().close();
-  });
-}
-
-const sample = (name) => stored(`9c5e5465/${name}.json`);
-const MOMENTS = JSON.parse(sample("moments"));
-
 /** Opens an address in a browser whose storage has the keys and values of `storage`. */
 async function visit(t, address, storage = "{}") {
-  const page = await open(stage, { reducedMotion: "reduce" });
+  const page = await open(stage, { url: `${stage.host.origin}/course.html`, reducedMotion: "reduce" });
   t.after(() => page.context().close());
   await page.evaluate((storage) => Object.assign(localStorage, JSON.parse(storage)), storage);
   await page.goto(stage.host.url + address);
   return page;
 }
 
+async function assertShowsProgress(page, text) {
+  const progress = JSON.parse(text);
+  for (const id of progress.lessons) await page.locator(`[data-lesson="${id}"] .done`).waitFor();
+  await page.getByText(new RegExp(`\\b${progress.challenges.length} of \\d+ challenges`)).waitFor({ state: "attached" });
+}
+
+test("the progress that 94759b9 stored in the browser is shown", async (t) => {
+  const progress = stored("94759b9/progress.json");
+  const page = await visit(t, "?page=lessons", JSON.stringify({ progress }));
+  await assertShowsProgress(page, progress);
+  assertQuiet(page);
+});
+
+test("the progress and the draft that 84d26dc stored in the browser are shown", async (t) => {
+  const progress = stored("84d26dc/progress.json");
+  const page = await visit(t, "?page=lessons", JSON.stringify({ progress, "workbench:broadcast": stored("84d26dc/draft.json") }));
+  await assertShowsProgress(page, progress);
+  await navigate(page, "?workbench=broadcast");
+  await says(editor(page), /my draft/);
+  assertQuiet(page);
+});
+
+test("a link opens the same run on the page", async (t) => {
+  const page = await open(stage, { url: "about:blank", reducedMotion: "reduce" });
+  t.after(() => page.context().close());
+  for (const commit of ["4c40431", "d673a65", "94759b9", "9c5e5465", "cbdc340a", "84872921"]) {
+    await t.test(commit, async () => {
+      const { link, events, hash } = JSON.parse(stored(`${commit}/links.jsonl`).split("\n")[0]);
+      // Only the first link loads the program: the others differ from it in the fragment alone.
+      await page.goto(`${stage.host.url}?view=embed${link}`);
+      await eventually(async () => assert.deepEqual(await moment(page), { event: events, hash }));
+    });
+  }
+});
+
+const sample = (name) => stored(`9c5e5465/${name}.json`);
+const MOMENTS = JSON.parse(sample("moments"));
+
 /** Saves the draft with this title, and returns the text of its file. */
 async function saveDraft(page, title) {
-  await choose(page, "Your material");
+  await navigate(page, "?page=course");
   await anchor(page, new RegExp(`^${title}`)).click();
   return (await download(page, "Save your copy")).toString();
 }
 
-test("the drafts of 9c5e5465 give the same files, and keep their undo", async (t) => {
-  const page = await visit(t, "?page=course", sample("lecturer"));
+test("the deck that 9c5e5465 kept has each caption at the same moment, and its drafts give the same files and keep their undo", async (t) => {
+  const page = await visit(t, "?deck=&slide=1", sample("lecturer"));
+  assert.deepEqual(await stopsOfDeck(page, sample("deck")), MOMENTS.deck);
+
+  await navigate(page, "?page=course");
   await button(page, "Bring it back").click();
   await anchor(page, /^Slow or dead/).waitFor();
   assert.equal(await saveDraft(page, "Week 5"), sample("course"));
   await button(page, "Edit: Tuesday").waitFor();
   assert.equal(await saveDraft(page, "After a crash"), sample("lesson"));
   assert.equal(await saveDraft(page, "Tuesday"), sample("deck"));
-  await button(page, "Show: Slide 1").click();
-  assert.deepEqual(await stopsOfDeck(page, sample("deck")), MOMENTS.deck);
-  await anchor(page, "Back to the editor").click();
   assert.equal(await saveDraft(page, "No leader"), sample("challenge"));
   await button(page, "Undo").click();
   await headline(page, /^No leader for at least 5 s$/);
@@ -103,14 +101,18 @@ test("the drafts of 9c5e5465 give the same files, and keep their undo", async (t
   assertQuiet(page);
 });
 
-for (const name of ["challenge", "lesson", "deck", "course"]) {
-  test(`the ${name} of 9c5e5465 passes through its editor unchanged`, async (t) => {
-    const page = await visit(t, "?page=teach");
-    await openFile(page, sample(name));
-    assert.equal((await download(page, "Save your copy")).toString(), sample(name));
-    assertQuiet(page);
-  });
-}
+test("a saved file passes through its editor unchanged", async (t) => {
+  const page = await visit(t, "?page=teach");
+  // The courses come first, so that no draft can stand in for one of their entries.
+  for (const name of ["cbdc340a/course", "9c5e5465/course", "9c5e5465/challenge", "9c5e5465/lesson", "9c5e5465/deck"]) {
+    await t.test(name, async () => {
+      await openFile(page, stored(`${name}.json`));
+      assert.equal((await download(page, "Save your copy")).toString(), stored(`${name}.json`));
+    });
+    await navigate(page, "?page=teach");
+  }
+  assertQuiet(page);
+});
 
 test("in a course of 9c5e5465, each caption and each question stands at the same moment", async (t) => {
   const page = await visit(t, "?page=lessons");
@@ -122,12 +124,6 @@ test("in a course of 9c5e5465, each caption and each question stands at the same
   assert.deepEqual(await stepsOfLesson(page, sample("lesson")), MOMENTS.lesson);
   await choose(page, "Lessons");
   await button(page, /^Tuesday/).click();
-  assert.deepEqual(await stopsOfDeck(page, sample("deck")), MOMENTS.deck);
-  assertQuiet(page);
-});
-
-test("a deck that 9c5e5465 kept in the browser has each caption at the same moment", async (t) => {
-  const page = await visit(t, "?deck=&slide=1", sample("lecturer"));
   assert.deepEqual(await stopsOfDeck(page, sample("deck")), MOMENTS.deck);
   assertQuiet(page);
 });
@@ -149,7 +145,7 @@ test("the learner's record of 9c5e5465 is whole, in the browser and from its fil
     await choose(page, "Test me");
     await says(page.locator(".where b"), /^Question 4 of 10$/);
   }
-  await kept.goto(`${stage.host.url}?challenge=unseat-a-leader`);
+  await navigate(kept, "?challenge=unseat-a-leader");
   await button(kept, "Open your solved run to hand it in").click();
   await headline(kept, /^Solved/);
   [kept, other].forEach(assertQuiet);
@@ -166,24 +162,20 @@ test("the learner's record of cbdc340a keeps the steps that are done, in the bro
   }
 });
 
-test("a course of cbdc340a keeps its language and the name of its ID, in the editor and for students", async (t) => {
-  const lecturer = await visit(t, "?page=teach");
-  await openFile(lecturer, stored("cbdc340a/course.json"));
-  assert.equal((await download(lecturer, "Save your copy")).toString(), stored("cbdc340a/course.json"));
+test("a course of cbdc340a keeps its language and the name of its ID for students", async (t) => {
   const student = await visit(t, "?page=lessons");
   await upload(student, stored("cbdc340a/course-for-students.json"));
   await student.locator("main :lang(de)", { hasText: "Übung" }).first().waitFor();
   await student.locator("[data-challenge=unseat]").click();
   await student.getByLabel(/Matrikelnummer/).waitFor();
-  [lecturer, student].forEach(assertQuiet);
+  assertQuiet(student);
 });
 
 test("a deck of bare links with a narration has each caption at the same moment", async (t) => {
   const deck = JSON.parse(sample("deck"));
   const bare = ({ link, ...narration }) => `${link}&narration=${Buffer.from(JSON.stringify(narration)).toString("base64url")}`;
-  const page = await visit(t, "");
-  // Stop the opening run first, so that interception does not begin during one of its synchronous downloads.
-  await page.goto("about:blank");
+  const page = await open(stage, { url: "about:blank", reducedMotion: "reduce" });
+  t.after(() => page.context().close());
   await page.route("**/bare.json*", (route) => route.fulfill({ json: { ...deck, scenarios: deck.scenarios.map(bare) } }));
   await page.goto(`${stage.host.url}?deck=bare.json`);
   assert.deepEqual(await stopsOfDeck(page, sample("deck")), MOMENTS.deck);
