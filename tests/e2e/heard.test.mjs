@@ -1,21 +1,16 @@
 // What a screen reader hears, and that a learner can finish a lesson with that alone.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
-import { IS_QUICK } from "./effort.mjs";
-import { assertQuiet, button, drawn, eventually, nodes, open, says, setUp } from "./lib.mjs";
+import { test } from "node:test";
+import { assertQuiet, button, drawn, eventually, nodes, says } from "./lib.mjs";
+import { go, setUpPages, skipUntil } from "./shared-page.mjs";
 
 /** @import { Page } from "playwright-core" */
 
 const frame = (/** @type {string} */ query) => `<iframe title="playground" width="800" height="700" src="/some/sub-path/?view=embed&${query}"></iframe>`;
-const pages = {
-  "/notes.html": `<!doctype html><html lang="en"><title>notes</title><link rel="icon" href="data:,">
-    ${frame("lesson=zab")}${frame("lesson=zab&step=3")}</html>`,
-};
-/** @type {Awaited<ReturnType<typeof setUp>>} */
-let stage;
-before(async () => (stage = await setUp({ pages })));
-after(() => stage?.tearDown());
+const notes = (...queries) => `<!doctype html><html lang="en"><title>notes</title><link rel="icon" href="data:,">${queries.map(frame).join("")}</html>`;
+const pages = { "/whole.html": notes("lesson=zab"), "/both.html": notes("lesson=zab", "lesson=zab&step=3") };
+const { stage, openPage, ...shared } = setUpPages({ pages, first: listen });
 
 /** Runs in the page, and keeps each text that is added to any live region in `window.heard`. */
 function listen() {
@@ -31,14 +26,11 @@ function listen() {
   }).observe(document, { subtree: true, childList: true, characterData: true });
 }
 
-/**
- * Opens the page for a learner with a screen reader.
- * @param {import("node:test").TestContext} t
- * @param {object} options
- */
-async function visit(t, options) {
-  const page = await open(stage, { first: listen, reducedMotion: "reduce", ...options });
-  t.after(() => page.context().close());
+/** Returns the shared page at an address, on which nothing has been heard yet. */
+async function visit(t, { address, viewport }) {
+  const page = await shared.visit(t, { address: "?page=lessons", viewport });
+  await page.evaluate("heard.length = 0");
+  await go(page, address);
   return page;
 }
 
@@ -89,7 +81,7 @@ const settle = (/** @type {Page} */ page) => button(page, "Let all arrive").clic
  */
 async function playUntilDone(page, task) {
   await button(page, "Play").click();
-  await eventually(async () => assert.ok(await page.evaluate(`heard.includes("Task ${task} done.")`)));
+  await skipUntil(page, async () => assert.ok(await page.evaluate(`heard.includes("Task ${task} done.")`)));
 }
 
 /** @type {Record<string, (page: Page) => Promise<unknown>>} The tasks of the core path. */
@@ -175,8 +167,7 @@ const file = (/** @type {string} */ name) => JSON.parse(readFileSync(new URL(`..
 
 test("the core path is finished on a phone, by roles and names alone", async (t) => {
   const page = await visit(t, { address: "?page=lessons", viewport: { width: 390, height: 844 } });
-  // Each lesson leads to the next, so the sample is the start of the path.
-  const lessons = file("collection").groups[0].lessons.slice(0, IS_QUICK ? 4 : Infinity);
+  const lessons = file("collection").groups[0].lessons;
   for (const id of lessons) {
     const { title, steps } = file(id);
     await button(page, new RegExp(`^(Start|Next): ${title.replace("?", "\\?")}`)).click();
@@ -192,19 +183,19 @@ test("the core path is finished on a phone, by roles and names alone", async (t)
     }
     await button(page, "Finish the lesson").click();
   }
-  await says(page.getByRole("main"), new RegExp(`${lessons.length} of 11 done`));
+  await says(page.getByRole("main"), /11 of 11 done/);
   assertQuiet(page);
 });
 
 test("the verdict of a practice question and that of a challenge are heard once", async (t) => {
-  const practice = await visit(t, { address: "?practice=raft-vote&seed=0" });
-  await practice.getByRole("main").getByRole("listitem").getByRole("button").first().click();
-  assert.equal((await hears(practice, /^Not quite/)).length, 1);
+  const page = await visit(t, { address: "?practice=raft-vote&seed=0" });
+  await page.getByRole("main").getByRole("listitem").getByRole("button").first().click();
+  assert.equal((await hears(page, /^Not quite/)).length, 1);
 
-  const challenge = await visit(t, { address: "?challenge=winner-of-term-4" });
-  await choose(challenge, /^n1\b/, "Let its Election timer fire");
-  await settle(challenge);
-  const heard = await hears(challenge, /^Solved/);
+  await go(page, "?challenge=winner-of-term-4");
+  await choose(page, /^n1\b/, "Let its Election timer fire");
+  await settle(page);
+  const heard = await hears(page, /^Solved/);
   assert.deepEqual(heard.filter((text) => /^(n1 leads|Solved)/.test(text)), ["n1 leads.", "Solved."]);
   assert.equal(new Set(heard).size, heard.length, heard.join());
 });
@@ -222,7 +213,7 @@ test("after the sequencer has crashed, Next ends with the cause of the stall", a
 });
 
 test("a right answer counts although the learner leaves before the verdict", async (t) => {
-  const page = await visit(t, { address: "?lesson=order-is-consensus", reducedMotion: "no-preference" });
+  const page = await openPage(t, { address: "?lesson=order-is-consensus", reducedMotion: "no-preference" });
   // Without frames, the run cannot reach a verdict.
   await button(page, "All decide the same value").waitFor();
   await page.evaluate(() => (window.requestAnimationFrame = () => 0));
@@ -237,15 +228,18 @@ test("a lesson opens again where it was left, unless its address names a step", 
   const page = await visit(t, { address: "?lesson=zab" });
   await button(page, "Skip this step").click();
   for (const [address, place] of /** @type {const} */ ([["?lesson=zab", /2 of/], ["?lesson=zab&step=1", /1 of/]])) {
-    await page.goto(stage.host.url + address);
+    await go(page, "?page=lessons");
+    await go(page, address);
     await says(page.locator(".where"), place);
   }
+});
 
-  await page.goto(`${stage.host.origin}/notes.html`);
+test("a lesson in a frame opens again where it was left, and another frame keeps its own step", async (t) => {
+  const page = await openPage(t, { url: `${stage.host.origin}/whole.html` });
   const [whole, part] = [0, 1].map((number) => page.locator("iframe").nth(number).contentFrame());
   await button(whole, "Skip this step").click();
   await says(whole.locator(".where"), /2 of/);
-  await page.reload();
+  await page.goto(`${stage.host.origin}/both.html`);
   await says(whole.locator(".where"), /2 of/);
   await says(part.locator(".where"), /3 of/);
 });

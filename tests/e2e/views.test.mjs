@@ -1,14 +1,11 @@
 // Each view of the page at four sizes, in light and dark: accessible, nothing cut off, no small text.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { sample } from "./effort.mjs";
-import {
-  assertAccessible, assertQuiet, button, choose, counts, details, drawn, headline, inspect, open, openFile, openScenario, press, setUp, until,
-} from "./lib.mjs";
+import { test } from "node:test";
+import { IS_QUICK } from "./effort.mjs";
+import { assertAccessible, assertQuiet, button, choose, counts, details, drawn, inspect, openFile, openScenario, press, until } from "./lib.mjs";
+import { setUpPages } from "./shared-page.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
+const { visit, openPage } = setUpPages();
 
 const WIDE = { width: 1440, height: 900 };
 const SIZES = [WIDE, { width: 1280, height: 720 }, { width: 800, height: 580 }, { width: 390, height: 844 }];
@@ -49,8 +46,11 @@ const VIEWS = [
   }],
 ];
 
-/** Checks the view that is open at these sizes and in both themes. */
-async function examine(page, name, sizes) {
+/** The rules of axe-core whose result depends on the size: a narrow window hides labels, and makes boxes scroll. */
+const SIZE_RULES = ["target-size", "scrollable-region-focusable", "button-name", "link-name", "select-name"];
+
+/** Checks the view that is open at each size and in both themes. At the sizes `thorough`, axe-core applies all its rules. */
+async function examine(page, name, thorough) {
   const problems = [];
   const note = async (where, check) => {
     try {
@@ -59,19 +59,20 @@ async function examine(page, name, sizes) {
       problems.push(`${name}, ${where}: ${error.message}`);
     }
   };
-  for (const size of sizes) {
+  for (const size of SIZES) {
     await page.setViewportSize(size);
     await drawn(page);
     // These rows are higher than a small window. Only at the end of the page does the bar with the clock cover none of them.
     if (name === "a violation") await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-    await note(`${size.width} px`, () => assertAccessible(page));
+    await note(`${size.width} px`, () => assertAccessible(page, thorough.includes(size) ? {} : { runOnly: SIZE_RULES }));
     await note(`${size.width} px`, async () => {
       const { smallest, smallestText } = await counts(page);
       assert(smallest >= 13.5, `${smallest} px: ${smallestText}`);
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
       assert(wide <= 0, `${wide} px are cut off on the right`);
-      const small = await page.locator("button:visible, select:visible").evaluateAll((all) =>
-        all.map((it) => [it.getBoundingClientRect().height, it.textContent]).filter(([height]) => height > 1 && height < 24));
+      const small = await page.evaluate(() =>
+        [...document.querySelectorAll("button, select")].filter((it) => it.checkVisibility({ visibilityProperty: true }))
+          .map((it) => [it.getBoundingClientRect().height, it.textContent]).filter(([height]) => height > 1 && height < 24));
       // A node among 25 is smaller: its row is its target.
       assert.deepEqual(small, [], "targets are at least 24 px high");
       if (name === VIEWS[0][0]) {
@@ -89,12 +90,12 @@ async function examine(page, name, sizes) {
   return problems;
 }
 
-test("axe-core finds nothing in any view, at any size, in light and dark", async () => {
-  const page = await open(stage, { reducedMotion: "reduce", colorScheme: "light" });
+test("axe-core finds nothing in any view, at any size, in light and dark", async (t) => {
+  const page = await visit(t);
   const problems = [];
   for (const [turn, [name, show, hide]] of VIEWS.entries()) {
     await show?.(page);
-    problems.push(...(await examine(page, name, sample(SIZES, turn))));
+    problems.push(...(await examine(page, name, IS_QUICK ? [SIZES[turn % SIZES.length]] : SIZES)));
     await hide?.(page);
   }
   assert.deepEqual(problems, []);
@@ -104,7 +105,6 @@ test("axe-core finds nothing in any view, at any size, in light and dark", async
   assert.equal(await page.locator("section:has(#node-0) canvas:visible").count(), 0);
   await page.locator(".printed svg").getByText("n0", { exact: true }).first().waitFor();
   assertQuiet(page);
-  await page.context().close();
 });
 
 /**
@@ -120,18 +120,18 @@ async function beatsUntil(page, wanted) {
   }
 }
 
-test("on a projector nothing is smaller than 20 px", async () => {
-  const page = await open(stage, { reducedMotion: "reduce", viewport: { width: 1280, height: 720 }, address: "?view=lecture" });
+test("on a projector nothing is smaller than 20 px", async (t) => {
+  const page = await openPage(t, { viewport: { width: 1280, height: 720 }, address: "?view=lecture" });
   for (const next of ["Crash the leader", "Restart n2", "Create a partition", "Heal the network"]) {
     const { smallest, smallestText } = await counts(page);
     assert(smallest >= 20, `${smallest} px: ${smallestText}`);
-    await assertAccessible(page);
+    // The last state has the parts of the others, and a partition.
+    if (next === "Heal the network") await assertAccessible(page);
     await beatsUntil(page, button(page, next));
     await button(page, next).click();
     await drawn(page);
   }
   assertQuiet(page);
-  await page.context().close();
 });
 
 /** Returns the names above the first row that are cut off or run into the next one. */
@@ -149,8 +149,8 @@ const spoiltNames = (page) =>
     return places.filter(({ right, clips }, i) => clips || right > (places[i + 1]?.left ?? Infinity)).map(({ name }) => name);
   });
 
-test("among 25 nodes the names of the commands stand whole above the first row", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
+test("among 25 nodes the names of the commands stand whole above the first row", async (t) => {
+  const page = await visit(t);
   for (const protocol of ["raft", "reliable"]) {
     const scenario = { version: 1, protocol, nodes: 25, opens_at_ms: 2500, clients: { count: 3, operations: 90, think_ms: 70 } };
     await openFile(page, JSON.stringify({ ...scenario, network: { model: "partially-synchronous" }, stop: { at_ms: 30_000 } }));
@@ -159,5 +159,4 @@ test("among 25 nodes the names of the commands stand whole above the first row",
     await until(page, () => /[A-C]\d\d/.test(document.querySelector(".lane:first-child .list")?.textContent));
     assert.deepEqual(await spoiltNames(page), [], protocol);
   }
-  await page.context().close();
 });
