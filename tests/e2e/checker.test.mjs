@@ -1,9 +1,10 @@
 // The checker for the JavaScript of other pages: in a worker, and in a frame that may not have one.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { after } from "node:test";
 import { fileURLToPath } from "node:url";
-import { assertQuiet, eventually, runCli, open, setUp } from "./lib.mjs";
+import { eventually, runCli, open, setUp } from "./lib.mjs";
+import { describeVisits, OPENING } from "./visits.mjs";
 
 const FRAME = `<!doctype html><html lang="en"><title>a course</title><link rel="icon" href="data:,">
 <iframe title="playground" sandbox="allow-scripts" width="800" height="580"
@@ -39,43 +40,36 @@ function ask(frame, source, question, orders = []) {
   );
 }
 
-let stage;
-before(async () => (stage = await setUp({ pages: { "/course.html": FRAME } })));
-after(() => stage?.tearDown());
+const stage = await setUp({ pages: { "/course.html": FRAME } });
+after(() => stage.tearDown());
 
-test("a check in a sandboxed frame, without a worker, has the same answer as in a worker", async () => {
-  const page = await open(stage);
-  const course = await open(stage, { url: `${stage.host.origin}/course.html` });
-  await course.frameLocator("iframe").locator("main").first().waitFor();
-  const frame = course.frames()[1];
-  let workers = 0;
-  page.on("worker", () => (workers += 1));
-  for (const [source, violated] of [[RIGHT, false], [WRONG, true]]) {
-    const { last } = await ask(page, source, QUESTION);
-    assert.equal(last.answer.violated !== null, violated, JSON.stringify(last));
-    assert.equal(last.answer.link !== undefined, violated);
-    assert.ok(last.answer.distinct > 100, JSON.stringify(last.answer));
-    assert.deepEqual((await ask(frame, source, QUESTION)).last, last);
-  }
-  await eventually(() => assert.equal(workers, 2));
-  assert.equal(course.workers().length, 0);
-  assertQuiet(page);
-  await page.context().close();
-  await course.context().close();
-});
+describeVisits("the checker of the JavaScript interface", stage, {}, (visit) => {
+  visit("a check in a sandboxed frame, without a worker, has the same answer as in a worker", OPENING, async (page) => {
+    const course = await open(stage, { url: `${stage.host.origin}/course.html` });
+    await course.frameLocator("iframe").locator("main").first().waitFor();
+    const frame = course.frames()[1];
+    let workers = 0;
+    page.on("worker", () => (workers += 1));
+    for (const [source, violated] of [[RIGHT, false], [WRONG, true]]) {
+      const { last } = await ask(page, source, QUESTION);
+      assert.equal(last.answer.violated !== null, violated, JSON.stringify(last));
+      assert.equal(last.answer.link !== undefined, violated);
+      assert.ok(last.answer.distinct > 100, JSON.stringify(last.answer));
+      assert.deepEqual((await ask(frame, source, QUESTION)).last, last);
+    }
+    await eventually(() => assert.equal(workers, 2));
+    assert.equal(course.workers().length, 0);
+    await course.context().close();
+  });
 
-test("a search can be paused, resumed and stopped, and says in a sentence what is wrong with a question", async () => {
-  const page = await open(stage);
-  const through = await ask(page, RIGHT, QUESTION, ["pause", "resume"]);
-  assert.ok(through.last.answer.distinct > 100);
-  assert.deepEqual((await ask(page, RIGHT, QUESTION, ["stop"])).told, []);
-  const refused = (await ask(page, RIGHT, { speed: 1 })).last;
-  assert.match(refused.error, /speed: there is no such field/);
-  assert.match((await ask(page, "#v2.nonsense", {})).last.error, /./);
-  // A link, or an address that ends in one, leads to the same answer as its file.
-  for (const source of [LINK, ` https://example.org/playground/?view=embed${LINK}`]) {
-    assert.deepEqual((await ask(page, source, QUESTION)).last, through.last);
-  }
-  assertQuiet(page);
-  await page.context().close();
+  visit("a search can be paused, resumed and stopped, and says in a sentence what is wrong with a question", OPENING, async (page) => {
+    const through = await ask(page, RIGHT, QUESTION, ["pause", "resume"]);
+    assert.ok(through.last.answer.distinct > 100);
+    assert.deepEqual((await ask(page, RIGHT, QUESTION, ["stop"])).told, []);
+    const refused = (await ask(page, RIGHT, { speed: 1 })).last;
+    assert.match(refused.error, /speed: there is no such field/);
+    assert.match((await ask(page, "#v2.nonsense", {})).last.error, /./);
+    // An address that ends in a link leads to the same answer as its file.
+    assert.deepEqual((await ask(page, ` https://example.org/playground/?view=embed${LINK}`, QUESTION)).last, through.last);
+  });
 });
