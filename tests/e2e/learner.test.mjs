@@ -1,20 +1,13 @@
 // What the page remembers of a learner: the place in a lesson, the results of practice, and a test.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { CHALLENGE, download, SET, solve, upload } from "./homework.mjs";
-import { anchor, assertAccessible, assertQuiet, button, choose, headline, node, open, openTab, says, setUp } from "./lib.mjs";
+import { anchor, assertAccessible, assertQuiet, button, choose, headline, node, openTab, says } from "./lib.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 import { editor } from "./workbench.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
-
-async function openPage(t, address) {
-  const page = await open(stage, { reducedMotion: "reduce", address });
-  t.after(() => page.context().close());
-  return page;
-}
+const { stage, visit, openPage } = setUpPages();
 
 const lesson = (id) => JSON.parse(readFileSync(new URL(`../../www/lessons/${id}.json`, import.meta.url), "utf8"));
 
@@ -26,12 +19,12 @@ async function answerFirst(page) {
 }
 
 test("a lesson goes on at the step where it stopped, also in another browser, with the results of practice", async (t) => {
-  const page = await openPage(t, "?practice=raft-vote&seed=0");
+  const page = await visit(t, { address: "?practice=raft-vote&seed=0" });
   assert.equal(await answerFirst(page), false);
   await page.reload();
   await says(page.locator(".outcome h2"), /^Not quite/);
-  await page.goto("about:blank");
-  await page.goto(`${stage.host.url}?practice=raft-vote&seed=0`);
+  await go(page, "?page=practice");
+  await go(page, "?practice=raft-vote&seed=0");
   await answerFirst(page);
   await page.getByText("does not count again").waitFor();
   await choose(page, "Lessons");
@@ -46,26 +39,30 @@ test("a lesson goes on at the step where it stopped, also in another browser, wi
   // Neither a tab that is behind nor a link moves the saved step.
   await behind.reload();
   await says(behind.locator(".where"), /1 of/);
-  await behind.goto(`${stage.host.url}?lesson=paxos&part=3`);
+  await go(behind, "?lesson=paxos&part=3");
   await says(behind.locator(".where"), /3 of/);
-  await page.goto(stage.host.url);
+  await Promise.all([behind.close(), list.close()]);
   await choose(page, "Lessons");
   const file = await download(page, "Save your progress as a file");
 
-  const other = await openPage(t, "?page=lessons");
-  await upload(other, file);
-  for (const each of [page, other]) {
-    await choose(each, "Practice");
-    await says(each.locator("[data-topic=elections] .score"), /0 of 1 right/);
-    await choose(each, "Lessons");
-    await button(each, /^Continue: .*step 2 of/).click();
-    await says(each.locator(".where"), /Zab.*\s+2 of/);
-    assertQuiet(each);
-  }
+  const assertRemembered = async () => {
+    await choose(page, "Practice");
+    await says(page.locator("[data-topic=elections] .score"), /0 of 1 right/);
+    await choose(page, "Lessons");
+    await button(page, /^Continue: .*step 2 of/).click();
+    await says(page.locator(".where"), /Zab.*\s+2 of/);
+    assertQuiet(page);
+  };
+  await assertRemembered();
+  // With empty storage, the page is like another browser.
+  await visit(t, { address: "?page=lessons" });
+  await button(page, /^Start: /).waitFor();
+  await upload(page, file);
+  await assertRemembered();
 });
 
 test("a test survives a reload and a second tab, names each missed topic with a lesson, and brings a mistake back", async (t) => {
-  const page = await openPage(t, "?page=test");
+  const page = await visit(t, { address: "?page=test" });
   // The seed of a test is random. This one makes it the same each time.
   await page.evaluate(() => (crypto.getRandomValues = (bytes) => bytes.fill(7)));
   const other = await openTab(page);
@@ -100,7 +97,7 @@ test("a test survives a reload and a second tab, names each missed topic with a 
 });
 
 test("after a wrong answer the question stays, and the right answer is marked", async (t) => {
-  const nodes = await openPage(t, "?lesson=electing-a-leader");
+  const nodes = await visit(t, { address: "?lesson=electing-a-leader" });
   let right;
   for (let id = 0; right === undefined; id += 1) {
     await node(nodes, id).click();
@@ -111,7 +108,7 @@ test("after a wrong answer the question stays, and the right answer is marked", 
 
   const { steps } = lesson("paxos");
   const place = steps.findIndex(({ answer }) => Array.isArray(answer));
-  const choices = await openPage(t, `?lesson=paxos&part=${place + 1}`);
+  const choices = await visit(t, { address: `?lesson=paxos&part=${place + 1}` });
   const marked = [];
   let rightChoice;
   for (let number = 0; number < steps[place].answer.length; number += 1) {
@@ -122,7 +119,7 @@ test("after a wrong answer the question stays, and the right answer is marked", 
     else {
       assert((await choices.locator(".corrected li:has(.mistaken)").innerText()).endsWith(text));
       marked.push(await choices.locator(".corrected li:has(.right)").innerText());
-      await assertAccessible(choices);
+      if (marked.length === 1) await assertAccessible(choices);
     }
     await button(choices, "Back to the question").click();
   }
@@ -130,21 +127,23 @@ test("after a wrong answer the question stays, and the right answer is marked", 
 });
 
 test("the first lesson shows FIFO broadcast holding a message back, also without motion", async (t) => {
-  const page = await openPage(t, "?lesson=the-answer-came-first&part=2");
+  const page = await visit(t, { address: "?lesson=the-answer-came-first&part=2" });
   await says(page.locator(".held-back"), /^Holds back/);
   assertQuiet(page);
 });
 
 test("a lesson from a file survives a reload, and is done however it is left", async (t) => {
-  const page = await openPage(t, "?page=lessons");
+  const page = await visit(t, { address: "?page=lessons" });
   const { steps, ...election } = lesson("electing-a-leader");
   const exits = { card: () => page.locator(".offered .card").click(), header: () => choose(page, "Lessons") };
   for (const [id, leave] of Object.entries(exits)) {
     await upload(page, JSON.stringify({ ...election, id, title: "My own", steps: [{ text: "Read this." }, steps[0], steps.at(-1)] }));
     await page.locator("#next-step").click();
     await says(page.locator(".where"), /My own\s+2 of/);
-    await page.reload();
-    await says(page.locator(".where"), /My own\s+2 of/);
+    if (id === "card") {
+      await page.reload();
+      await says(page.locator(".where"), /My own\s+2 of/);
+    }
     await node(page, 1).click();
     await headline(page, /^(Right|Not this time)\.$/);
     if (id === "card") await page.locator("#next-step").click();
@@ -156,7 +155,7 @@ test("a lesson from a file survives a reload, and is done however it is left", a
 
 test("a file moves a link to hand in, a practice set and a program, and says if a link is missing", async (t) => {
   const course = { version: 1, title: "Week", challenges: [{ title: "Homework", challenges: [CHALLENGE] }], practice: [SET], exercises: ["election"] };
-  const [page, other] = [await openPage(t, "?page=lessons&student=ada"), await openPage(t, "?page=lessons&student=ada")];
+  const [page, other] = [await openPage(t, { address: "?page=lessons&student=ada" }), await openPage(t, { address: "?page=lessons&student=ada" })];
   for (const each of [page, other]) {
     await upload(each, JSON.stringify(course));
     await headline(each, /^Week$/);

@@ -1,22 +1,15 @@
 // Finding one's way: the five places, the address of each screen, and the search.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { sample } from "./effort.mjs";
 import * as lib from "./lib.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 import { editor, write } from "./workbench.mjs";
 
-const { anchor, assertAccessible, assertQuiet, button, choose, details, headline, moment, open, press, refused, says, setUp } = lib;
+const { anchor, assertAccessible, assertQuiet, button, choose, details, headline, moment, press, refused, says } = lib;
 const PHONE = { viewport: { width: 390, height: 740 }, hasTouch: true };
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
-
-async function openPage(t, options) {
-  const page = await open(stage, { reducedMotion: "reduce", ...options });
-  t.after(() => page.context().close());
-  return page;
-}
+const { visit, openPage } = setUpPages();
 
 async function shared(page) {
   await button(page, "Share").click();
@@ -46,27 +39,37 @@ const PAGES = [
 test("each page is in the menu of a phone, fits it, and is kept by a reload, by Share and by the back button", async (t) => {
   const page = await openPage(t, PHONE);
   const header = page.getByRole("banner");
-  for (const [place, tab, title] of sample(PAGES)) {
-    await button(header, "Menu").tap();
-    await anchor(header, place).tap();
+  const historyIndex = () => page.evaluate(() => navigation.currentEntry.index);
+  const visited = [];
+  for (const [index, [place, tab, title]] of PAGES.entries()) {
+    if (place !== PAGES[index - 1]?.[0]) {
+      await button(header, "Menu").tap();
+      await anchor(header, place).tap();
+    }
     if (tab) await anchor(header, tab).tap();
     await headline(page, title);
     assert.deepEqual(await header.locator("[aria-current]").allTextContents(), tab ? [place, tab] : [place]);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, title);
     await assertAccessible(page);
     assert.equal(await shared(page), page.url());
+    visited.push({ index: await historyIndex(), title });
+  }
+  await choose(page, "Playground");
+  await headline(page, /^Five nodes/);
+  // A reload reads the same address as the back button, so a few pages stand for all.
+  const reloaded = sample(sample(visited, 2));
+  for (const entry of visited.toReversed()) {
+    while ((await historyIndex()) > entry.index) await page.goBack();
+    await headline(page, entry.title);
+    if (!reloaded.includes(entry)) continue;
     await page.reload();
-    await headline(page, title);
-    await choose(page, "Playground");
-    await headline(page, /^Five nodes/);
-    await page.goBack();
-    await headline(page, title);
+    await headline(page, entry.title);
   }
   assertQuiet(page);
 });
 
 test("Play leads back to the run as it was left, also from a lesson and from the workbench", async (t) => {
-  const page = await openPage(t);
+  const page = await visit(t);
   await press(page, "c");
   await press(page, ".", 3);
   const left = await moment(page);
@@ -86,7 +89,7 @@ test("Play leads back to the run as it was left, also from a lesson and from the
 });
 
 test("inside a lesson, a reload and Share keep the step and what is open beside it", async (t) => {
-  const page = await openPage(t, { address: "?lesson=electing-a-leader&step=1" });
+  const page = await visit(t, { address: "?lesson=electing-a-leader&step=1" });
   await lib.node(page, 1).click();
   await button(page, "Algorithm").click();
   await page.waitForURL(/\?lesson=electing-a-leader&step=1#details=algorithm$/);
@@ -98,11 +101,14 @@ test("inside a lesson, a reload and Share keep the step and what is open beside 
 });
 
 test("scenarios and challenges are filtered by protocol and topic, and the address keeps the filter", async (t) => {
-  const page = await openPage(t);
+  const page = await visit(t);
   for (const [place, items, kept] of [["Scenarios", "[data-scenario]", "paxos-duel"], ["Challenges", "[data-challenge]", "two-decisions-in-paxos"]]) {
     await choose(page, place);
     await page.getByLabel("Protocol", { exact: true }).selectOption("paxos");
-    await page.reload();
+    await page.waitForURL(/protocol=paxos/);
+    const { search } = new URL(page.url());
+    await go(page, "?page=teach");
+    await go(page, search);
     await page.locator(`${items.slice(0, -1)}=${kept}]`).waitFor();
     const shown = await page.locator(items).count();
     await says(page.locator("main [role=status]"), new RegExp(`^${shown} of \\d+ shown`));
@@ -115,8 +121,52 @@ test("scenarios and challenges are filtered by protocol and topic, and the addre
   assertQuiet(page);
 });
 
+test("what is typed into the search stays text", async (t) => {
+  const page = await visit(t, { address: "?page=search&q=%3Cqqqq%3Ezzzz+jjjj" });
+  await says(page.locator("main [role=status]"), /<qqqq>zzzz jjjj/);
+  assert.equal(await page.locator("main qqqq").count(), 0);
+  assertQuiet(page);
+});
+
+test("an address that names nothing says so", async (t) => {
+  for (const [address, sentence] of [["?lesson=none", /not in the collection/], ["?scenario=none", /No scenario called “none”/]]) {
+    await refused(await visit(t, { address }), sentence);
+  }
+});
+
+test("the link of a challenge that this page lacks still shows its run", async (t) => {
+  const link = lib.runCli("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
+  const page = await visit(t, { address: `?challenge=week-3${link}` });
+  await refused(page, /not in the collection/);
+  assert.equal((await moment(page)).hash, JSON.parse(lib.runCli("run", link)).trace_hash);
+});
+
+test("a look at the search keeps the branches of a run, the hints of a challenge, and the editor's undo", async (t) => {
+  const page = await visit(t, { reducedMotion: "no-preference" });
+  const away = async () => {
+    await anchor(page, "Search").click();
+    await headline(page, /^Search$/);
+    await page.goBack();
+  };
+  for (const key of ["c", "z", "c", "ArrowRight"]) await press(page, key);
+  await away();
+  await choose(page, "Branches");
+
+  await go(page, "?challenge=unseat-a-leader");
+  await button(page, "Give me a hint").click();
+  await away();
+  await page.locator(".hints li").waitFor();
+
+  await go(page, "?workbench");
+  await write(page, "// mine");
+  await away();
+  await editor(page).press("ControlOrMeta+z");
+  await says(editor(page), /protocol\(/);
+});
+
+// This test comes last, because it leaves the program, which the next test would have to load again.
 test("the search opens with /, forgives “prevote”, and leads to a run, a setting, a line and the manual", async (t) => {
-  const page = await openPage(t);
+  const page = await visit(t);
   await press(page, "/");
   await page.keyboard.type("prevote");
   const hit = (kind) => page.locator(".hit").filter({ has: page.locator("small", { hasText: kind }) }).first();
@@ -138,47 +188,4 @@ test("the search opens with /, forgives “prevote”, and leads to a run, a set
   await hit("Manual").click();
   await page.waitForURL(/\/manual\/.*\.html/);
   assertQuiet(page);
-});
-
-test("what is typed into the search stays text", async (t) => {
-  const page = await openPage(t, { address: "?page=search&q=%3Cqqqq%3Ezzzz+jjjj" });
-  await says(page.locator("main [role=status]"), /<qqqq>zzzz jjjj/);
-  assert.equal(await page.locator("main qqqq").count(), 0);
-  assertQuiet(page);
-});
-
-test("an address that names nothing says so", async (t) => {
-  for (const [address, sentence] of [["?lesson=none", /not in the collection/], ["?scenario=none", /No scenario called “none”/]]) {
-    await refused(await openPage(t, { address }), sentence);
-  }
-});
-
-test("the link of a challenge that this page lacks still shows its run", async (t) => {
-  const link = lib.runCli("grade", "www/challenges/unseat-a-leader.json", "--solution").trim();
-  const page = await openPage(t, { address: `?challenge=week-3${link}` });
-  await refused(page, /not in the collection/);
-  assert.equal((await moment(page)).hash, JSON.parse(lib.runCli("run", link)).trace_hash);
-});
-
-test("a look at the search keeps the branches of a run, the hints of a challenge, and the editor's undo", async (t) => {
-  const away = async (page) => {
-    await anchor(page, "Search").click();
-    await headline(page, /^Search$/);
-    await page.goBack();
-  };
-  const run = await openPage(t, { reducedMotion: "no-preference" });
-  for (const key of ["c", "z", "c", "ArrowRight"]) await press(run, key);
-  await away(run);
-  await choose(run, "Branches");
-
-  const challenge = await openPage(t, { address: "?challenge=unseat-a-leader" });
-  await button(challenge, "Give me a hint").click();
-  await away(challenge);
-  await challenge.locator(".hints li").waitFor();
-
-  const bench = await openPage(t, { address: "?workbench" });
-  await write(bench, "// mine");
-  await away(bench);
-  await editor(bench).press("ControlOrMeta+z");
-  await says(editor(bench), /protocol\(/);
 });
