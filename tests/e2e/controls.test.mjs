@@ -1,27 +1,16 @@
 // The controls of the main screen: Undo, Start again, repairs, the faults after another choice, and their positions.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { pick } from "./choosers.mjs";
-import { sample } from "./effort.mjs";
-import {
-  actOn, assertAccessible, assertQuiet, button, drawn, leaders, moment, nodes, open, playUntil, press, says, setUp,
-  skipElection, until,
-} from "./lib.mjs";
+import { actOn, assertAccessible, assertQuiet, button, drawn, leaders, moment, nodes, playUntil, press, says, skipElection, until } from "./lib.mjs";
+import { setUpPages } from "./shared-page.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
+const { visit } = setUpPages();
 
 const WINDOWS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 
 /** A fixed sequencer with n3 cut off, and then n0 crashed. The headline suggests only the restart. */
 const CUT_AND_CRASHED = "#v2.PVDbbsMgDP0XP1Mpabto4leqKELUa1EIZsZ0qqr8-0yajbdjn4sPL8B0CwnB9gaKx-Q4ENgXPJBLoLTNJUhUBoCBzCTkKSoq-F0xeWQdJ7piAXtWD8SrivqTDlF-iOfmtui-abJjCS7G56E8k78zJapF9UtI06IG_dGAMsVt6DQo4vAlU84L2GPXGYghzbqCkA7EVw1fDfgYMElpQZ5qElUaoIzsRCs02257ep04wWlx_r51hkg3TRdF85b40UgSFqQq7xPawJW5THo1WOGKa7Oh3NLcTho2-1U3IQnyQ695B19egA2B_dQq9PcDbau5N6aaG-tyGs2lM705juNq_jXnYRd5duW-fzPYbh21c-VCDHYY1l-2VPZv";
-
-async function visit(t, options = {}) {
-  const page = await open(stage, { reducedMotion: "reduce", ...options });
-  t.after(() => page.context().close());
-  return page;
-}
 
 const boxes = (page, selectors) => Promise.all(selectors.map((selector) => page.locator(selector).boundingBox()));
 
@@ -29,7 +18,7 @@ async function assertLegible(control) {
   assert(await control.evaluate((element) => element.scrollWidth <= element.clientWidth), "the label is cut off");
 }
 
-for (const [name, viewport] of sample(Object.entries(WINDOWS), 1)) {
+for (const [name, viewport] of Object.entries(WINDOWS)) {
   test(`on a ${name}, Undo names the last change, and Start again keeps the three choices`, async (t) => {
     const page = await visit(t, { viewport });
     await pick(page, "nodes", 3);
@@ -45,7 +34,8 @@ for (const [name, viewport] of sample(Object.entries(WINDOWS), 1)) {
     await button(page, "Crash the primary").click();
     await button(page, `Undo: crash n${primary}`).waitFor();
     assert.deepEqual(await boxes(page, others), positions);
-    await assertAccessible(page);
+    // views.test.mjs examines a laptop with Undo.
+    if (name === "phone") await assertAccessible(page);
     await button(page, /^Undo/).click();
     await leaders(page);
 

@@ -1,20 +1,13 @@
 // In a low window, all five nodes stay in view, and neither they nor the buttons move when the text changes.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { sample } from "./effort.mjs";
-import { actOn, addFault, anchor, assertAccessible, assertQuiet, button, drawn, goTo, inspect, moment, open, press, says, setUp, until } from "./lib.mjs";
+import { actOn, addFault, anchor, assertAccessible, assertQuiet, button, drawn, goTo, inspect, moment, press, says, until } from "./lib.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 
 const WINDOWS = { laptop: { width: 1366, height: 680 }, phone: { width: 390, height: 700 } };
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
-
-async function visit(t, options) {
-  const page = await open(stage, { reducedMotion: "reduce", ...options });
-  t.after(() => page.context().close());
-  return page;
-}
+const { visit } = setUpPages();
 
 /** Asserts that all nodes are above the player, and returns their boxes and that of a button. */
 async function positions(page) {
@@ -87,7 +80,10 @@ test("a tile, a stripe, a client and an outage describe themselves on the stage,
   const before = await positions(page);
   await page.locator("#show-details").click();
   await until(page, () => location.hash.includes("&show=details"));
-  await page.reload();
+  const link = new URL(page.url()).hash;
+  await page.locator("#show-details").click();
+  await term.waitFor({ state: "detached" });
+  await go(page, link);
   await term.waitFor();
   assert.deepEqual(await positions(page), before);
   await inspect(page, 2);
