@@ -2,15 +2,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { promptCollector } from "../../www/scripts/frame/collector.js";
-import { sample } from "./effort.mjs";
-import { assertQuiet, button, drawn, loaded, open, says, setUp } from "./lib.mjs";
+import { assertQuiet, button, drawn, loaded, says } from "./lib.mjs";
 import { DIST } from "./server.mjs";
+import { setUpPages } from "./shared-page.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
+const { visit, openPage } = setUpPages({ first: denyHasSelector });
 
 function denyHasSelector() {
   const supports = CSS.supports;
@@ -29,7 +27,10 @@ function bothLayouts() {
   const wasEmulated = original.disabled;
   original.disabled = false;
   document.adoptedStyleSheets[0].disabled = true;
-  return { wasEmulated, emulated, native: layout() };
+  const native = layout();
+  original.disabled = wasEmulated;
+  document.adoptedStyleSheets[0].disabled = false;
+  return { wasEmulated, emulated, native };
 }
 
 const SCREENS = [
@@ -40,10 +41,10 @@ const SCREENS = [
   ["?page=position", []],
 ];
 
-for (const width of sample([1440, 390])) {
-  test(`the emulation of :has() gives the same layout as the selector at ${width} px`, async () => {
+for (const width of [1440, 390]) {
+  test(`the emulation of :has() gives the same layout as the selector at ${width} px`, async (t) => {
     for (const [address, clicks] of SCREENS) {
-      const page = await open(stage, { address, first: denyHasSelector, viewport: { width, height: 844 }, reducedMotion: "reduce" });
+      const page = await visit(t, { address, viewport: { width, height: 844 } });
       await loaded(page);
       for (const name of clicks) await button(page, name).click();
       await drawn(page);
@@ -51,7 +52,6 @@ for (const width of sample([1440, 390])) {
       assert(wasEmulated);
       assert.deepEqual(emulated, native, address);
       assertQuiet(page);
-      await page.context().close();
     }
   });
 }
@@ -70,22 +70,20 @@ test("generated content with alternative text follows a plain fallback", () => {
   assert.deepEqual(withAlternative.filter((rule) => !/[{;]content:[^;/]*;content:/.test(rule)), []);
 });
 
-test("only Chromium gets the large buffer that prompts a collection, because old WebKit would fill it", async () => {
+test("only Chromium gets the large buffer that prompts a collection, because old WebKit would fill it", async (t) => {
   const engine = "AppleWebKit/605.1.15 (KHTML, like Gecko)";
   for (const [userAgent, getsBuffer] of [
     [undefined, true],
     [`Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) ${engine} Version/16.4 Safari/605.1.15`, false],
     [`Mozilla/5.0 (iPhone; CPU iPhone OS 16_4 like Mac OS X) ${engine} CriOS/120.0 Mobile/15E148 Safari/604.1`, false],
   ]) {
-    const page = await open(stage, { url: "about:blank", userAgent });
+    const page = await openPage(t, { url: "about:blank", userAgent });
     assert.equal(await page.evaluate(`(${promptCollector})() instanceof ArrayBuffer`), getsBuffer, userAgent);
-    await page.context().close();
   }
 });
 
-test("an old iPhone is told to update iOS, because another browser would not help", async () => {
+test("an old iPhone is told to update iOS, because another browser would not help", async (t) => {
   const userAgent = "Mozilla/5.0 (iPhone; CPU iPhone OS 16_3 like Mac OS X) AppleWebKit/605.1.15 CriOS/120.0 Mobile/15E148 Safari/604.1";
-  const page = await open(stage, { userAgent, first: () => (WebAssembly.validate = () => false) });
+  const page = await openPage(t, { userAgent, first: () => (WebAssembly.validate = () => false) });
   assert.doesNotMatch(await says(page.getByRole("alert"), /Update iOS or iPadOS to 16\.4/), /Firefox/);
-  await page.context().close();
 });
