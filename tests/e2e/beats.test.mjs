@@ -1,17 +1,16 @@
 // A visitor follows a run beat by beat, with the buttons and with the keys.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
+import { fastForward } from "./clock.mjs";
 import * as lib from "./lib.mjs";
+import { setUpPages, skipUntil } from "./shared-page.mjs";
 
-const { assertAccessible, assertQuiet, button, headline, moment, open, press, record, says, setUp } = lib;
+const { assertAccessible, assertQuiet, button, headline, moment, press, record, says } = lib;
 
-let stage;
-before(async () => {
-  stage = await setUp();
-});
-after(() => stage?.tearDown());
+const { visit } = setUpPages();
 
 const title = (page) => page.locator("h1").innerText();
+const comesToRest = (page) => skipUntil(page, async () => assert(await page.locator("#play[aria-label=Play]").isVisible()));
 
 /** Presses a key until the title matches, and returns the titles and moments on the way, the present ones first. */
 async function walk(page, key, pattern) {
@@ -24,8 +23,8 @@ async function walk(page, key, pattern) {
   }
 }
 
-test("after a crash, Next tells the election until the log grows, and Back returns the same way", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
+test("after a crash, Next tells the election until the log grows, and Back returns the same way", async (t) => {
+  const page = await visit(t);
   await button(page, "Crash the leader").click();
   await headline(page, /^n\d has crashed/);
   await button(page, "Next beat").click();
@@ -38,37 +37,36 @@ test("after a crash, Next tells the election until the log grows, and Back retur
   await assertAccessible(page);
   assert.deepEqual((await walk(page, "ArrowLeft", /has crashed/)).slice(0, -1).reverse(), way);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("Next plays the events on its way, and then rests", async () => {
-  const page = await open(stage);
+test("Next plays the events on its way, and then rests", async (t) => {
+  const page = await visit(t, { reducedMotion: "no-preference" });
   await lib.openScenario(page, "vr-view-change");
   while (!/^n0 has crashed/.test(await title(page))) {
     await press(page, "ArrowRight");
-    await button(page, "Play").waitFor();
+    await comesToRest(page);
   }
   const [crash, shown] = [await moment(page), await record(page)];
   await button(page, "Next beat").click();
+  await comesToRest(page);
   const timeout = await shown(({ title }) => /times out/.test(title));
-  await button(page, "Play").waitFor();
   assert(timeout.event > crash.event);
   assert.equal((await moment(page)).event, timeout.event);
   await press(page, ".");
   assert.equal((await moment(page)).event, timeout.event + 1);
   assert.doesNotMatch(await title(page), /times out/);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("the election tells itself after a crash of the leader", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
+test("the election tells itself after a crash of the leader", async (t) => {
+  const page = await visit(t);
   await button(page, "Crash the leader").click();
   const shown = await record(page);
   await button(page, "Play").click();
   const beats = [];
-  for (const pattern of [/times out/, /asks for/, /votes? for n\d/]) beats.push(await shown(({ title }) => pattern.test(title)));
+  for (const pattern of [/times out/, /asks for/, /votes? for n\d/]) {
+    beats.push(await fastForward(page, shown(({ title }) => pattern.test(title))));
+  }
   assert.deepEqual(beats, beats.toSorted((a, b) => a.frame - b.frame));
   assertQuiet(page);
-  await page.context().close();
 });

@@ -1,16 +1,15 @@
 // The glossary: marked terms, the entry that they open, and the dialog with all entries.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { assertAccessible, assertQuiet, choose, headline, open, press, says, setUp } from "./lib.mjs";
+import { test } from "node:test";
+import { assertAccessible, assertQuiet, choose, headline, press, says } from "./lib.mjs";
 import { assertBackKeepsScroll } from "./scroll.mjs";
+import { setUpPages } from "./shared-page.mjs";
 
 const pages = {
   "/course.html": `<!doctype html><html lang="en"><title>a course</title><link rel="icon" href="data:,">
 <iframe title="playground" sandbox="allow-scripts" width="360" height="400" src="/some/sub-path/?view=embed"></iframe></html>`,
 };
-let stage;
-before(async () => (stage = await setUp({ pages })));
-after(() => stage?.tearDown());
+const { stage, visit, openPage } = setUpPages({ pages });
 
 const entry = (page) => page.locator("#open-entry p");
 const terms = (page) => page.locator(".headline .term");
@@ -23,8 +22,8 @@ async function assertInWindow(locator) {
   assert(inside);
 }
 
-test("on a phone, a tap opens the entry of each term and a second tap closes it", async () => {
-  const page = await open(stage, { viewport: { width: 390, height: 740 }, hasTouch: true, reducedMotion: "reduce" });
+test("on a phone, a tap opens the entry of each term and a second tap closes it", async (t) => {
+  const page = await openPage(t, { viewport: { width: 390, height: 740 }, hasTouch: true });
   const ids = await terms(page).evaluateAll((all) => all.map(({ dataset }) => dataset.term));
   assert(ids.includes("quorum"), ids.join());
   assert.equal(new Set(ids).size, ids.length, "a term is marked once");
@@ -41,11 +40,10 @@ test("on a phone, a tap opens the entry of each term and a second tap closes it"
   await page.touchscreen.tap(385, 80);
   await entry(page).waitFor({ state: "detached" });
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("the focus opens an entry, and stays in its text while the run changes that text", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
+test("the focus opens an entry, and stays in its text while the run changes that text", async (t) => {
+  const page = await visit(t);
   await page.locator(".lead [data-term]").last().focus();
   await entry(page).waitFor();
   // The key crashes the leader.
@@ -56,11 +54,10 @@ test("the focus opens an entry, and stays in its text while the run changes that
   await press(page, "Escape");
   await entry(page).waitFor({ state: "detached" });
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("the terms of a chooser open without choosing, and Escape closes the entry before the chooser", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
+test("the terms of a chooser open without choosing, and Escape closes the entry before the chooser", async (t) => {
+  const page = await visit(t);
   await page.locator("#network").click();
   await page.locator(".panel [data-term=asynchronous]").focus();
   await says(entry(page), /cannot tell a slow node from a crashed one/);
@@ -71,19 +68,34 @@ test("the terms of a chooser open without choosing, and Escape closes the entry 
   await entry(page).waitFor();
   await says(page.locator("#network"), /partially synchronous/);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("in a small sandboxed frame, the entry stays inside the frame", async () => {
-  const page = await open(stage, { url: `${stage.host.origin}/course.html` });
+test("in a small sandboxed frame, the entry stays inside the frame", async (t) => {
+  const page = await openPage(t, { url: `${stage.host.origin}/course.html` });
   const inside = page.frameLocator("iframe");
   await terms(inside).last().click();
   await assertInWindow(entry(inside));
-  await page.context().close();
 });
 
-test("a term that a translator has replaced by a copy still opens its entry", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
+test("Learn has the whole glossary, and finds a term by any of its forms", async (t) => {
+  const page = await visit(t);
+  await choose(page, "Glossary");
+  const names = page.locator(".glossary dt");
+  await names.first().waitFor();
+  assert((await names.count()) > 70);
+  await page.getByLabel("Find a term").fill("e");
+  await assertBackKeepsScroll(page, page.getByRole("link", { name: /^Lesson: / }).nth(20));
+  assert.equal(await page.getByLabel("Find a term").inputValue(), "e");
+  await page.getByLabel("Find a term").fill("Bivalent");
+  await says(page.locator(".glossary dl"), /^Valence/);
+  await page.getByLabel("Find a term").fill("zzz");
+  await says(page.locator(".glossary [role=status]"), /no such term/);
+  assertQuiet(page);
+});
+
+// This test comes last, because it leaves an element in the page that the program does not know.
+test("a term that a translator has replaced by a copy still opens its entry", async (t) => {
+  const page = await visit(t);
   await page.locator("[data-term=quorum]").evaluate((term) => {
     const copy = term.cloneNode();
     copy.append(Object.assign(document.createElement("font"), { textContent: "Beschlussfähigkeit" }));
@@ -94,23 +106,4 @@ test("a term that a translator has replaced by a copy still opens its entry", as
   await page.locator("#suggestion").click();
   await headline(page, /crashed/);
   assertQuiet(page);
-  await page.context().close();
-});
-
-test("Learn has the whole glossary, and finds a term by any of its forms", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
-  await choose(page, "Glossary");
-  const names = page.locator(".glossary dt");
-  await names.first().waitFor();
-  assert((await names.count()) > 70);
-  await assertAccessible(page);
-  await page.getByLabel("Find a term").fill("e");
-  await assertBackKeepsScroll(page, page.getByRole("link", { name: /^Lesson: / }).nth(20));
-  assert.equal(await page.getByLabel("Find a term").inputValue(), "e");
-  await page.getByLabel("Find a term").fill("Bivalent");
-  await says(page.locator(".glossary dl"), /^Valence/);
-  await page.getByLabel("Find a term").fill("zzz");
-  await says(page.locator(".glossary [role=status]"), /no such term/);
-  assertQuiet(page);
-  await page.context().close();
 });

@@ -1,19 +1,18 @@
 // What is on the screen: a link keeps it, and a small phone has room for it.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { assertQuiet, button, choose, details, drawn, goTo, inspect, leaders, moment, node, open, playUntil, setUp, until } from "./lib.mjs";
+import { test } from "node:test";
+import { assertQuiet, button, choose, details, drawn, goTo, inspect, leaders, moment, node, playUntil, until } from "./lib.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
+const { visit, openPage } = setUpPages();
 
 async function assertHistoryWithNode(page) {
   await page.locator(".stage.unrolled").waitFor();
   await details(page).getByRole("heading", { name: /^n2/ }).waitFor();
 }
 
-test("Share and a reload keep the open node and the history", async () => {
-  const page = await open(stage);
+test("Share and a reload keep the open node and the history", async (t) => {
+  const page = await visit(t, { reducedMotion: "no-preference" });
   await inspect(page, 2);
   await choose(page, "Diagram");
   // The run is still playing.
@@ -21,34 +20,32 @@ test("Share and a reload keep the open node and the history", async () => {
   await page.reload();
   await assertHistoryWithNode(page);
   await button(page, "Share").click();
-  const url = await page.getByLabel("Link").inputValue();
-  const other = await open(stage, { url });
-  await assertHistoryWithNode(other);
-  assert.deepEqual(await moment(other), await moment(page));
-  await button(details(other), "Close").click();
-  await until(other, () => location.hash.endsWith("&screen=history"));
-  for (const each of [page, other]) {
-    assertQuiet(each);
-    await each.context().close();
-  }
+  const { hash } = new URL(await page.getByLabel("Link").inputValue());
+  const shown = await moment(page);
+  await go(page, "?protocol=zab");
+  await go(page, hash);
+  await assertHistoryWithNode(page);
+  assert.deepEqual(await moment(page), shown);
+  await button(details(page), "Close").click();
+  await until(page, () => location.hash.endsWith("&screen=history"));
+  assertQuiet(page);
 });
 
-test("a link opens its run although the view that it names does not exist", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
+test("a link opens its run although the view that it names does not exist", async (t) => {
+  const page = await visit(t);
   await button(page, "Share").click();
   const [url, shown] = [await page.getByLabel("Link").inputValue(), await moment(page)];
   for (const view of ["&screen=nothing&details=n9", "&screen=history&explain=99999&details=m99999"]) {
-    const other = await open(stage, { url: url + view });
-    await node(other, 0).waitFor();
-    assert.deepEqual([await moment(other), await details(other).count()], [shown, 0]);
-    assertQuiet(other);
-    await other.context().close();
+    await go(page, "?protocol=zab");
+    await go(page, new URL(url).hash + view);
+    await node(page, 0).waitFor();
+    assert.deepEqual([await moment(page), await details(page).count()], [shown, 0]);
   }
-  await page.context().close();
+  assertQuiet(page);
 });
 
-test("at 390 by 740, all rows show a committed entry after a crash of the leader and a partition", async () => {
-  const page = await open(stage, { viewport: { width: 390, height: 740 }, hasTouch: true, reducedMotion: "reduce" });
+test("at 390 by 740, all rows show a committed entry after a crash of the leader and a partition", async (t) => {
+  const page = await openPage(t, { viewport: { width: 390, height: 740 }, hasTouch: true });
   await button(page, "Crash the leader").click();
   await playUntil(page, "a node is elected");
   await button(page, "Restart n2").click();
@@ -69,11 +66,11 @@ test("at 390 by 740, all rows show a committed entry after a crash of the leader
     assert.deepEqual(rows, Array(5).fill({ inSight: true, committed: true }));
   }
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("the rows fit their room after a size that came and went between two frames", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
+// This test comes last, because it fixes the height of the board.
+test("the rows fit their room after a size that came and went between two frames", async (t) => {
+  const page = await visit(t);
   await page.evaluate(async () => {
     const { style } = document.querySelector(".board");
     const resize = (height) => (style.minHeight = style.maxHeight = `${height}px`);
@@ -87,5 +84,4 @@ test("the rows fit their room after a size that came and went between two frames
   await drawn(page);
   const [rows, room] = await Promise.all([".rows > :last-child", ".board"].map((it) => page.locator(it).boundingBox()));
   assert.ok(rows.y + rows.height <= room.y + room.height, `the rows end ${rows.y + rows.height - room.y} px down`);
-  await page.context().close();
 });

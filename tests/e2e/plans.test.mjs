@@ -3,9 +3,11 @@ import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { fastForward } from "./clock.mjs";
 import * as lib from "./lib.mjs";
+import { setUpPages } from "./shared-page.mjs";
 
 const { anchor, assertAccessible, assertQuiet, button, headline, press, says } = lib;
 const PROJECTOR = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
@@ -17,23 +19,22 @@ const read = (path) => JSON.parse(readFileSync(new URL(`../../www/${path}.json`,
 const plan = read("courses/total-order");
 const slides = plan.decks.flatMap((deck) => deck.scenarios);
 
-let stage;
-before(async () => (stage = await lib.setUp()));
-after(async () => {
-  await stage?.tearDown();
-  rmSync(folder, { recursive: true });
-});
+const RELIABLE_WITHOUT_RELAYS = "#v2.RZDBTsQwDET_xeciLay49MxfIIRCYmi0qV0cp2hV9d-ZVKvdY8YzzxNvxPKThWl8HqhGlmBZadxoZatZ5dA9e4GDaKDF1DVqwcu45PCFwUArUkEcougT9HCFKJq40ngGlzkdIGH_U7t0_oxpp4R6lTiZiraK0Jzlc0bqtbeZOLXCBtccpIVCe1ctL9j0vlFC0V5o0cq3fTSeepvS-CiYkLj5EnydHzxOff-36Xy4HdOXgS5Z0JHeggfa76looU4P9l2v7P0k-wcKOcAA8srivfnpBOpvy9zPiaZujUGk2KwqPnPe_wHRNIlB";
 
-/**
- * Opens a file without a network, in a browser that has stored nothing.
- * @param {import("node:test").TestContext} t
- * @param {URL} file
- */
-async function fromDisk(t, file) {
-  const page = await lib.open(stage, { ...PROJECTOR, url: file.href, offline: true });
-  t.after(() => page.context().close());
-  return page;
-}
+const paxosSlides = read("courses/paxos-and-raft").decks.flatMap((deck) => deck.scenarios);
+const majority = paxosSlides.find(({ caption }) => caption === "Why a majority");
+const bestEffort = { ...slides.find(({ caption }) => caption === "Best-effort broadcast"), link: RELIABLE_WITHOUT_RELAYS };
+const deckOf = (slide) => JSON.stringify({ version: 1, title: "Own", scenarios: [slide] });
+const pages = {
+  "/some/sub-path/no-stops.json": deckOf({ link: majority.link, caption: majority.caption, stops: [] }),
+  "/some/sub-path/no-violation.json": deckOf(bestEffort),
+};
+
+const { visit, openPage } = setUpPages({ pages });
+after(() => rmSync(folder, { recursive: true }));
+
+/** Opens a file without a network, in a browser that has stored nothing. */
+const fromDisk = (t, file) => openPage(t, { ...PROJECTOR, url: file.href, offline: true });
 
 test("in the single file, a lecturer gets from the opening screen to the slides, the handout and the homework", async (t) => {
   const page = await fromDisk(t, SINGLE_FILE);
@@ -86,8 +87,7 @@ test("in the single file, a lecturer gets from the opening screen to the slides,
 test("a slide that shows the diagram keeps its caption and its stops", async (t) => {
   const place = slides.findIndex((slide) => slide.link?.endsWith("&screen=history"));
   const { caption, text, stops } = slides[place];
-  const page = await lib.open(stage, { ...PROJECTOR, address: `?deck=courses/total-order.json&slide=${place + 1}` });
-  t.after(() => page.context().close());
+  const page = await visit(t, { ...PROJECTOR, address: `?deck=courses/total-order.json&slide=${place + 1}` });
   for (const words of [text, ...stops.map((stop) => stop.text)]) {
     await page.locator("#beat", { hasText: words }).waitFor();
     await page.getByText(caption, { exact: true }).waitFor();
@@ -99,32 +99,28 @@ test("a slide that shows the diagram keeps its caption and its stops", async (t)
 });
 
 test("a slide without a run fits the projector, and the clicker and the buttons pass through it", async (t) => {
-  const all = read("courses/paxos-and-raft").decks.flatMap((deck) => deck.scenarios);
-  const page = await lib.open(stage, { ...PROJECTOR, address: "?deck=courses/paxos-and-raft.json&slide=2" });
-  t.after(() => page.context().close());
+  const page = await visit(t, { ...PROJECTOR, address: "?deck=courses/paxos-and-raft.json&slide=2" });
   await headline(page, /^Consensus$/);
-  assert.deepEqual(await page.getByRole("term").allInnerTexts(), all[1].definitions.map(({ term }) => term));
+  assert.deepEqual(await page.getByRole("term").allInnerTexts(), paxosSlides[1].definitions.map(({ term }) => term));
   await button(page, "Next beat").click();
   await page.getByRole("rowheader", { name: "Majority" }).waitFor();
   await assertAccessible(page);
   await page.reload();
   await headline(page, /^Quorums$/);
   await press(page, "PageUp", 2);
-  await page.locator(".lead", { hasText: all[0].stops.at(-1).text }).waitFor();
-  await headline(page, new RegExp(`^${all[0].caption}$`));
-  for (const slide of all.slice(1)) {
+  await page.locator(".lead", { hasText: paxosSlides[0].stops.at(-1).text }).waitFor();
+  await headline(page, new RegExp(`^${paxosSlides[0].caption}$`));
+  // legible.test.mjs goes through all slides of every plan.
+  for (const slide of paxosSlides.slice(1, 4)) {
     await button(page, "Next slide").click();
     await page.locator("h1, #beat b").filter({ hasText: slide.caption }).waitFor();
     if (!slide.link) assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight), slide.caption);
   }
-  await press(page, "PageDown");
-  await says(page.locator(".notice"), /^This was the last slide/);
   assertQuiet(page);
 });
 
 test("a scripted slide offers no faults, and no other run", async (t) => {
-  const page = await lib.open(stage, { ...PROJECTOR, address: "?deck=courses/total-order.json&slide=2" });
-  t.after(() => page.context().close());
+  const page = await visit(t, { ...PROJECTOR, address: "?deck=courses/total-order.json&slide=2" });
   await page.locator("#node-0").waitFor();
   assert.equal(await button(page, "Crash the sequencer").count(), 0);
   await button(page, "Previous slide").click();
@@ -139,27 +135,16 @@ test("a scripted slide offers no faults, and no other run", async (t) => {
 });
 
 test("a slide without stops names the rule that its variant skips once a guarantee is violated", async (t) => {
-  const all = read("courses/paxos-and-raft").decks.flatMap((deck) => deck.scenarios);
-  const { link, caption } = all.find((slide) => slide.caption === "Why a majority");
-  const page = await lib.open(stage, { ...PROJECTOR, url: "about:blank" });
-  t.after(() => page.context().close());
-  await page.route((url) => url.pathname.endsWith("/own.json"), (route) => route.fulfill({ json: { version: 1, title: "Quorums", scenarios: [{ link, caption, stops: [] }] } }));
-  await page.goto(`${stage.host.url}?deck=own.json`);
+  const page = await visit(t, { ...PROJECTOR, address: "?deck=no-stops.json" });
   await says(page.locator("#variant"), /^This variant skips a rule\.$/);
   await button(page, "Play").click();
-  await says(page.locator("#variant"), /The correct rule is: .*majority/);
+  await fastForward(page, says(page.locator("#variant"), /The correct rule is: .*majority/));
   assertQuiet(page);
 });
 
-const RELIABLE_WITHOUT_RELAYS = "#v2.RZDBTsQwDET_xeciLay49MxfIIRCYmi0qV0cp2hV9d-ZVKvdY8YzzxNvxPKThWl8HqhGlmBZadxoZatZ5dA9e4GDaKDF1DVqwcu45PCFwUArUkEcougT9HCFKJq40ngGlzkdIGH_U7t0_oxpp4R6lTiZiraK0Jzlc0bqtbeZOLXCBtccpIVCe1ctL9j0vlFC0V5o0cq3fTSeepvS-CiYkLj5EnydHzxOff-36Xy4HdOXgS5Z0JHeggfa76looU4P9l2v7P0k-wcKOcAA8srivfnpBOpvy9zPiaZujUGk2KwqPnPe_wHRNIlB";
-
 test("a slide whose variant violates nothing names the rule at its last stop", async (t) => {
-  const slide = { ...slides.find(({ caption }) => caption === "Best-effort broadcast"), link: RELIABLE_WITHOUT_RELAYS };
-  const page = await lib.open(stage, { ...PROJECTOR, url: "about:blank" });
-  t.after(() => page.context().close());
-  await page.route((url) => url.pathname.endsWith("/own.json"), (route) => route.fulfill({ json: { version: 1, title: "Relays", scenarios: [slide] } }));
-  await page.goto(`${stage.host.url}?deck=own.json`);
-  for (const { text } of slide.stops) {
+  const page = await visit(t, { ...PROJECTOR, address: "?deck=no-violation.json" });
+  for (const { text } of bestEffort.stops) {
     await says(page.locator("#variant"), /^This variant skips a rule\.$/);
     await press(page, "PageDown");
     await page.locator(".lead", { hasText: text }).waitFor();
@@ -169,8 +154,7 @@ test("a slide whose variant violates nothing names the rule at its last stop", a
 
 test("the smallest text in the figures of a handout prints at 5.5 pt or more on A4", async (t) => {
   const A4_TEXT = { width: 718, height: 1047 };
-  const page = await lib.open(stage, { viewport: A4_TEXT, address: "?page=print&plan=models-and-faults" });
-  t.after(() => page.context().close());
+  const page = await visit(t, { viewport: A4_TEXT, address: "?page=print&plan=models-and-faults" });
   await page.locator(".paper").waitFor();
   await page.emulateMedia({ media: "print" });
   const points = await page.locator(".slide > div > svg").evaluateAll((figures) =>

@@ -15,6 +15,7 @@ before(async () => {
     return folder;
   });
   page = await open(stage, { url: `${stage.host.url}#/1`, viewport: { width: 1280, height: 720 } });
+  await page.evaluate(() => window.Reveal.configure({ transition: "none", backgroundTransition: "none" }));
   [raft, paxos] = await elements(page).all();
   await Promise.all([raft, paxos].map(frameOf));
 });
@@ -33,6 +34,9 @@ async function click(key) {
   const before = await place();
   await page.keyboard.press(key);
   return eventually(async () => {
+    // A hidden frame draws nothing, so this does not wait for an animation frame, as `skip` would.
+    const loaded = page.mainFrame().childFrames().filter((frame) => frame.url() !== "");
+    await Promise.all(loaded.map((frame) => frame.evaluate(() => window.clock.skip(2000))));
     const now = await place();
     assert.notDeepEqual(now, before);
     assert(!now.playing);

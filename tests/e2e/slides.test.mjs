@@ -1,38 +1,40 @@
 // A lecturer with a clicker: through a run, and through the runs of a deck.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import * as lib from "./lib.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 import { recordCanvasTexts, textFaults } from "./text-faults.mjs";
 
-const { assertAccessible, assertQuiet, button, runCli, headline, moment, open, press, refused, says, scenarioFile, setUp } = lib;
+const { assertAccessible, assertQuiet, button, runCli, headline, press, refused, says, scenarioFile } = lib;
 // Without motion, a key arrives at its beat at once.
 const PROJECTOR = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
 const TITLE = "Week 5: <b>Raft</b> & friends";
 const deck = (scenarios, more) => JSON.stringify({ version: 1, title: TITLE, scenarios, ...more });
 
-let stage;
-before(async () => {
-  const link = runCli("link", fileURLToPath(new URL("../../www/scenarios/floodset-rounds.json", import.meta.url))).trim();
-  const pages = {
-    "/some/sub-path/week 5/deck.json": deck(["raft-no-quorum", "my runs/#2.json", `https://example.org/${link}`]),
-    "/some/sub-path/week 5/my runs/#2.json": scenarioFile("paxos-one-value"),
-    "/some/sub-path/wrong.json": deck(["raft-no-quorum", "raft-figure-9"]),
-    "/some/sub-path/lessons/both.json": deck(["paxos-duel"], { groups: [{ title: "One value", lessons: ["paxos"] }] }),
-  };
-  stage = await setUp({ pages });
-});
-after(() => stage?.tearDown());
+const link = runCli("link", fileURLToPath(new URL("../../www/scenarios/floodset-rounds.json", import.meta.url))).trim();
+const pages = {
+  "/some/sub-path/week 5/deck.json": deck(["raft-no-quorum", "my runs/#2.json", `https://example.org/${link}`]),
+  "/some/sub-path/week 5/my runs/#2.json": scenarioFile("paxos-one-value"),
+  "/some/sub-path/wrong.json": deck(["raft-no-quorum", "raft-figure-9"]),
+  "/some/sub-path/lessons/both.json": deck(["paxos-duel"], { groups: [{ title: "One value", lessons: ["paxos"] }] }),
+};
+const { visit, openPage } = setUpPages({ pages, first: recordCanvasTexts });
 
 const line = (page) => page.getByRole("navigation", { name: "Slides" });
-async function place(page) {
-  const at = await moment(page);
-  return { slide: Number((await line(page).innerText()).match(/(\d+) of \d+/)[1]), title: await page.locator("h1").innerText(), ...at };
-}
+
+/** Returns the slide, if there is one, the headline and the moment. */
+const place = (page) =>
+  page.evaluate(() => {
+    const { event, hash } = document.querySelector("[data-event]").dataset;
+    const slide = Number(document.querySelector(".deck")?.innerText.match(/(\d+) of \d+/)[1]);
+    return { slide, title: document.querySelector("h1").innerText, event: Number(event), hash };
+  });
 
 /** Presses a key until a sentence appears, and returns the places on the way. */
 async function clickUntil(page, key, sentence, where = place) {
   const places = [];
+  await lib.drawn(page);
   while (!(await page.locator(".notice", { hasText: sentence }).count())) {
     assert(places.length < 40, `no end after ${JSON.stringify(places)}`);
     places.push(await where(page));
@@ -41,8 +43,8 @@ async function clickUntil(page, key, sentence, where = place) {
   return places;
 }
 
-test("a clicker goes through a deck and back, and a reload keeps the place", async () => {
-  const page = await open(stage, { ...PROJECTOR, address: "?deck=week%205/deck.json", first: recordCanvasTexts });
+test("a clicker goes through a deck and back, and a reload keeps the place", async (t) => {
+  const page = await visit(t, { ...PROJECTOR, address: "?deck=week%205/deck.json" });
   await says(line(page), /^Week 5: <b>Raft<\/b> & friends\s.*1 of 3/s);
   await lib.until(page, (title) => document.title === title, TITLE);
   await assertAccessible(page);
@@ -72,12 +74,10 @@ test("a clicker goes through a deck and back, and a reload keeps the place", asy
   await page.goBack();
   await says(line(page), /2 of 3/);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("a deck from the disk survives a reload", async () => {
-  const page = await open(stage, PROJECTOR);
-  await lib.choose(page, "Lessons");
+test("a deck from the disk survives a reload", async (t) => {
+  const page = await visit(t, { ...PROJECTOR, address: "?page=lessons" });
   await page.locator("#go-on").waitFor();
   const buffer = Buffer.from(`\ufeff${deck(["paxos-duel", JSON.parse(scenarioFile("raft-figure-8"))])}\r\n`, "utf16le");
   await page.locator("input[type=file]").setInputFiles({ name: "deck.json", mimeType: "application/json", buffer });
@@ -90,44 +90,37 @@ test("a deck from the disk survives a reload", async () => {
   await page.locator("#go-on").waitFor();
   assert.equal(await line(page).count(), 0);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("slides open in a frame that refuses to change its address", async () => {
+test("a collection offers its deck beside its lessons, even in a frame that refuses to change its address", async (t) => {
   const refuse = () => {
     History.prototype.pushState = History.prototype.replaceState = () => {
       throw new DOMException("refused", "SecurityError");
     };
   };
-  const page = await open(stage, { ...PROJECTOR, address: "?lessons=lessons/both.json", first: refuse });
+  const page = await openPage(t, { ...PROJECTOR, address: "?lessons=lessons/both.json", first: refuse });
   await button(page, `Show the slides: ${TITLE}`).click();
   await headline(page, /duelling proposers/);
   await clickUntil(page, "PageDown", "This was the last slide.");
   assert.doesNotMatch(page.url(), /deck=/);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("a collection offers its deck beside its lessons, and a mistake in a deck is named", async () => {
-  const page = await open(stage, { address: "?lessons=lessons/both.json", reducedMotion: "reduce" });
-  await button(page, `Show the slides: ${TITLE}`).click();
-  await headline(page, /duelling proposers/);
-  await page.goto(`${stage.host.url}?deck=wrong.json`);
+test("a mistake in a deck is named, and a slide after the end opens the last one", async (t) => {
+  const page = await visit(t, { address: "?deck=wrong.json" });
   await refused(page, /^wrong.json: scenarios\[1\]: expected the name of a scenario/);
-  await page.goto(`${stage.host.url}?deck=decks/consensus.json&slide=99`);
+  await go(page, "?deck=decks/consensus.json&slide=99");
   await says(line(page), /9 of 9/);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("without a deck, a run ends with a sentence that says what to do", async () => {
-  const page = await open(stage, { ...PROJECTOR, address: "?view=lecture" });
+test("without a deck, a run ends with a sentence that says what to do", async (t) => {
+  const page = await openPage(t, { ...PROJECTOR, address: "?view=lecture" });
   await lib.openScenario(page, "raft-split-brain");
-  const stops = await clickUntil(page, "ArrowRight", "Nothing new happens soon. Press Space", moment);
+  const stops = await clickUntil(page, "ArrowRight", "Nothing new happens soon. Press Space");
   assert(stops.length > 5 && stops.length < 40, `${stops.length} stops`);
   await press(page, "Home");
   await press(page, "ArrowLeft");
   await says(page.locator(".notice"), /^This is the beginning/);
   assertQuiet(page);
-  await page.context().close();
 });

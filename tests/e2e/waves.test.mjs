@@ -1,25 +1,26 @@
 // The lines that name the messages on the stage, and the stage at a high speed.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
+import { fastForward } from "./clock.mjs";
 import { sample } from "./effort.mjs";
-import { actOn, assertAccessible, assertQuiet, button, drawn, eventually, goesOn, runCli, inspect, moment, open, says, setUp, speed } from "./lib.mjs";
+import { actOn, assertAccessible, assertQuiet, button, drawn, eventually, goesOn, runCli, inspect, moment, says, speed } from "./lib.mjs";
+import { setUpPages } from "./shared-page.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
+const { visit } = setUpPages();
 
 const PHONE = { width: 390, height: 844 };
 
-test("each protocol names its messages in a fixed place on a phone, with Details", async () => {
+test("each protocol names its messages in a fixed place on a phone, with Details", async (t) => {
   for (const { id, messages } of sample(JSON.parse(runCli("list")).protocols)) {
-    const page = await open(stage, { address: `?protocol=${id}`, viewport: PHONE });
+    const page = await visit(t, { address: `?protocol=${id}`, viewport: PHONE, reducedMotion: "no-preference" });
+    await page.evaluate(() => (window.widths = []));
     await page.locator("#show-details").dispatchEvent("click");
     const shown = await page.waitForFunction(() => {
       const wave = document.querySelector(".wave");
       if (!wave?.textContent.includes("→")) return null;
       const [lines, text] = [wave.closest(".waves"), wave.lastElementChild].map((element) => element.getBoundingClientRect());
       // The text is fitted to a new width once that width has been measured, which takes the following frames.
-      window.widths = [lines.width, ...(window.widths ?? [])].slice(0, 4);
+      window.widths = [lines.width, ...window.widths].slice(0, 4);
       if (window.widths.length < 4 || new Set(window.widths).size > 1) return null;
       return { name: wave.querySelector("b").textContent, isInside: text.right <= lines.right + 1, top: lines.top };
     });
@@ -27,12 +28,11 @@ test("each protocol names its messages in a fixed place on a phone, with Details
     assert(messages.includes(name), `${id}: ${name}`);
     assert(isInside && top < PHONE.height - 128, `${id}: the lines begin at ${top} px`);
     assertQuiet(page);
-    await page.context().close();
   }
 });
 
-test("pointing at a message shows all its fields, and moves nothing", async () => {
-  const page = await open(stage, { address: "?protocol=paxos", reducedMotion: "reduce" });
+test("pointing at a message shows all its fields, and moves nothing", async (t) => {
+  const page = await visit(t, { address: "?protocol=paxos" });
   await button(page, "Next beat").click();
   await says(page.locator(".waves"), /Prepare n0 → all · ballot 5/);
   await assertAccessible(page);
@@ -49,11 +49,10 @@ test("pointing at a message shows all its fields, and moves nothing", async () =
   await page.mouse.move(0, 0);
   await says(page.locator(".waves"), /Prepare n0 → all · ballot 5/);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("on a phone, the headline is in sight again after the panel of a node was closed", async () => {
-  const page = await open(stage, { address: "?protocol=lamport", viewport: PHONE, reducedMotion: "reduce" });
+test("on a phone, the headline is in sight again after the panel of a node was closed", async (t) => {
+  const page = await visit(t, { address: "?protocol=lamport", viewport: PHONE });
   await inspect(page, 1);
   await page.waitForFunction(() => scrollY > 0);
   await page.locator("#close-details").click();
@@ -61,7 +60,6 @@ test("on a phone, the headline is in sight again after the panel of a node was c
   await says(page.locator("h1"), /^n1 has crashed/);
   await page.waitForFunction(() => scrollY === 0);
   assertQuiet(page);
-  await page.context().close();
 });
 
 /** Watches some frames. Returns how far any entry was from its column, px, and whether any was animated. */
@@ -80,8 +78,8 @@ const watchEntries = (page, frames) =>
     return seen;
   }, frames);
 
-test("an entry appears in its column, and at a high speed without an animation", async () => {
-  const page = await open(stage, { address: "?protocol=zab" });
+test("an entry appears in its column, and at a high speed without an animation", async (t) => {
+  const page = await visit(t, { address: "?protocol=zab", reducedMotion: "no-preference" });
   await speed(page, "10 times slower");
   let seen;
   do {
@@ -89,8 +87,7 @@ test("an entry appears in its column, and at a high speed without an animation",
     assert(seen.offset < 2, `an entry is ${seen.offset} px from its column`);
   } while (!seen.isAnimated);
   await speed(page, "Real time");
-  await goesOn(page, (await moment(page)).event + 500);
+  await fastForward(page, goesOn(page, (await moment(page)).event + 500));
   assert.deepEqual((await watchEntries(page, 30)).isAnimated, false);
   assertQuiet(page);
-  await page.context().close();
 });
