@@ -22,11 +22,36 @@ export function withFewSeeds(text) {
   return { ...exercise, random: { ...exercise.random, seeds: Math.ceil(exercise.random.seeds / 10) } };
 }
 
+/** Returns an exercise with one seed and searches of at most `states` states, for tests that only need some verdict. */
+export function withMinimalEffort(text, states = 5) {
+  const exercise = JSON.parse(text);
+  const searches = exercise.searches.map((search) => ({ ...search, bounds: { ...search.bounds, states } }));
+  return { ...exercise, random: { ...exercise.random, seeds: 1 }, searches };
+}
+
 /** Runs a trial to its end, and returns the verdict. */
 export function verdictOf(code, options) {
   const trial = new engine.Trial(code, options);
   try {
     return trial.advance(Infinity);
+  } finally {
+    trial.free();
+  }
+}
+
+/**
+ * Runs a trial up to its first failure, and returns the numbers of `runs` and `walks` up to there, or `undefined` if the program
+ * passes. Unlike `verdictOf`, it does not wait for the failing run to be shrunk, which can take longer than finding it.
+ */
+export function firstFailure(code, options) {
+  const trial = new engine.Trial(code, options);
+  try {
+    for (;;) {
+      const verdict = trial.advance(5);
+      if (verdict?.passed) return undefined;
+      const { stage, runs, walks } = trial.progress;
+      if (verdict || stage === "minimize") return { runs, walks };
+    }
   } finally {
     trial.free();
   }

@@ -1,5 +1,5 @@
 // The displayed algorithms are safe as they are written: programs that follow their lines pass the random walks.
-// By default, they take a tenth of the walks. `RANDOM_TESTS=full` takes all, and
+// By default, they take four of the walks. `RANDOM_TESTS=full` takes all, and
 // `WALKS=2000 node --test tests/workbench/from-lines.test.mjs` takes more.
 //
 // A language model wrote the programs from the pseudocode. For all but PBFT, it saw only the lines, in a longer wording
@@ -12,11 +12,11 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, test } from "node:test";
 import { IS_QUICK } from "../e2e/effort.mjs";
-import { engine, verdictOf } from "./engine.mjs";
+import { engine, firstFailure, verdictOf } from "./engine.mjs";
 
 const FULL_WALKS = Number(process.env.WALKS ?? 100);
 /** The number of walks for a correct program. A broken one gets all, because its first violation ends them. */
-const WALKS = IS_QUICK && !process.env.WALKS ? FULL_WALKS / 10 : FULL_WALKS;
+const WALKS = IS_QUICK && !process.env.WALKS ? 4 : FULL_WALKS;
 
 /** Returns an exercise with the program's own promises: a run without faults that must get on, and the walks. */
 function exerciseFor(code, links, count) {
@@ -51,8 +51,8 @@ for (const [id, links] of [
 
     test("the walks get far enough to show that two nodes are too few for a quorum", () => {
       const broken = code.replaceAll(/ctx\.majority|quorum\(ctx\)/g, "2");
-      const { stage, sentence } = verdictOf(broken, { exercise: exerciseFor(code, links, FULL_WALKS) });
-      assert.equal(stage, "walks", sentence);
+      const failure = firstFailure(broken, { exercise: exerciseFor(code, links, FULL_WALKS) });
+      assert.ok(failure?.walks > 0, failure ? "it fails before the walks" : "it passes");
     });
   });
 }
