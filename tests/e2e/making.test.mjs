@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { chooseForm, download, handOut, openFile, upload } from "./homework.mjs";
+import { fastForward } from "./clock.mjs";
+import { chooseForm, courseIn, download, handOut, navigate, openFile, upload } from "./homework.mjs";
 import * as lib from "./lib.mjs";
 import { DIST } from "./server.mjs";
 
@@ -19,8 +20,10 @@ after(async () => {
   rmSync(folder, { recursive: true });
 });
 
-async function fromDisk(t, path = join(DIST, "consensus-playground.html"), options = {}) {
-  const page = await lib.open(stage, { url: pathToFileURL(path).href, offline: true, reducedMotion: "reduce", ...options });
+const MATERIAL = `${pathToFileURL(join(DIST, "consensus-playground.html"))}?page=course`;
+
+async function fromDisk(t, url = MATERIAL, options = {}) {
+  const page = await lib.open(stage, { url, offline: true, reducedMotion: "reduce", ...options });
   t.after(() => page.context().close());
   await page.locator("[data-event]").waitFor();
   return page;
@@ -43,7 +46,6 @@ async function partition(page) {
 }
 
 async function noLeader(page) {
-  await choose(page, "Your material");
   await page.locator("#make").click();
   await page.locator("#make-challenge").waitFor();
   await partition(page);
@@ -58,8 +60,8 @@ async function setNumber(page, number) {
 }
 
 /** Solves the homework as a student, after `beats` presses of *Next*, and returns the link to hand in. */
-async function solve(t, path, id, beats = 0) {
-  const page = await fromDisk(t, path);
+async function solve(t, path, id, beats) {
+  const page = await fromDisk(t, pathToFileURL(path).href);
   await page.getByLabel("Your student number").fill(id);
   await button(page, "Begin").click();
   await says(page.locator(".goal-meter"), /without a leader: 0\.0 of 5/);
@@ -67,7 +69,7 @@ async function solve(t, path, id, beats = 0) {
   await partition(page);
   await speed(page, "Real time");
   await button(page, /^Play/).first().click();
-  await headline(page, /^Solved/);
+  await fastForward(page, headline(page, /^Solved/));
   await page.locator("#hand-in").click();
   return page.locator(".copy input").first().inputValue();
 }
@@ -80,12 +82,12 @@ test("homework goes from the stage to a worksheet with points", async (t) => {
   await page.getByLabel("Hint 1").fill("<b>Three</b> votes");
   await says(page.locator(".outcome"), /Your solution meets the goal.*Random moves met it in \d+ of 100/s);
   await assertAccessible(page);
-  assert.match(runCli("lesson", await saved(page, "Save your copy")), /without mistakes/);
+  const own = await saved(page, "Save your copy");
+  assert.match(runCli("lesson", own), /without mistakes/);
   await handOut(page);
   const path = await saved(page, "Save for your students");
   await says(page.locator("#saved"), /no-leader-for-at-least-5-s\.html/);
-  const packed = readFileSync(path, "utf8").match(/data-file="lessons\/course\.json">([\w+/=]+)</)[1];
-  const [given] = JSON.parse(Buffer.from(packed, "base64")).challenges[0].challenges;
+  const [given] = courseIn(readFileSync(path)).challenges[0].challenges;
   assert.deepEqual([given.solution, given.hints], [undefined, ["<b>Three</b> votes"]]);
 
   // Students have the earlier version, and so has the marking.
@@ -101,27 +103,28 @@ test("homework goes from the stage to a worksheet with points", async (t) => {
   await refused(page, /have changed since you wrote “Hint”/);
   await button(page, "The texts still fit").click();
   await says(page.locator(".outcome"), /Your solution meets the goal/);
-  await choose(page, "Teach");
+  await navigate(page, "?page=teach");
   await openFile(page, readFileSync(path));
   await headline(page, /at least 15 s$/);
 
-  const [early, late] = [await solve(t, path, "1001"), await solve(t, path, "1002", 12)];
+  const early = runCli("grade", own, "--solution", "--student", "1001").trim();
+  const late = await solve(t, path, "1002", 12);
   const table = (...points) =>
     `ID number,Grade,Maximum Grade,Online text\r\n${[early, late, early].map((link, row) => `${1001 + row},${points[row] ?? ""},10.00,${link}\r\n`).join("")}`;
-  await choose(page, "Marking");
+  await navigate(page, "?page=marking");
   await upload(page, table());
   assert.equal((await download(page, "Save with points")).toString(), table("10.00", "10.00", "0.00"));
   assertQuiet(page);
 });
 
 test("an unfair goal is refused, and undo survives a reload", async (t) => {
-  const page = await fromDisk(t, undefined, { viewport: { width: 390, height: 800 } });
-  await choose(page, "Your material");
+  const page = await fromDisk(t, MATERIAL, { viewport: { width: 390, height: 800 } });
   await button(page, "Edit a copy").waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await page.locator("#make").click();
   await page.locator("#make-challenge").click();
   await refused(page, /no move for students to find/);
+  await choose(page, "Your material");
   await noLeader(page);
   await setNumber(page, "500");
   await says(page.locator(".outcome"), /Your own solution would fail/);
@@ -147,7 +150,6 @@ test("an unfair goal is refused, and undo survives a reload", async (t) => {
 
 test("a copy of a shipped challenge gets another solution on the stage, and keeps its texts", async (t) => {
   const page = await fromDisk(t);
-  await choose(page, "Your material");
   await page.getByLabel("Or start from a copy").selectOption("challenges/unseat-a-leader.json");
   await button(page, "Edit a copy").click();
   await page.getByLabel("Title").fill("<i>Mine</i>");

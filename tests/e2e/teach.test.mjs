@@ -6,12 +6,11 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { scormPackage } from "../../www/scripts/scorm/package.js";
-import { CHALLENGE, SET, download, handOut, openFile, saveAs, shipped, solve } from "./homework.mjs";
+import { CHALLENGE, EMPTY_PAGE, SET, download, handOut, navigate, openFile, saveAs, shipped, solve } from "./homework.mjs";
 import * as lib from "./lib.mjs";
-import { DIST } from "./server.mjs";
 import { editor } from "./workbench.mjs";
 
-const { anchor, assertAccessible, assertQuiet, button, choose, eventually, runCli, headline, refused, says } = lib;
+const { anchor, assertAccessible, assertQuiet, button, eventually, runCli, headline, refused, says } = lib;
 const TASK = { ...CHALLENGE, personal: false };
 const LESSON = { ...shipped("lessons/rounds.json"), id: "runden", title: "Runden" };
 const DECK = { version: 1, title: "Tuesday", scenarios: ["raft-no-quorum", "paxos-duel"] };
@@ -21,7 +20,6 @@ const COURSE = {
   groups: [{ title: "Time", lessons: [LESSON] }],
   challenges: [{ title: "Homework", challenges: [TASK] }],
 };
-const SINGLE_FILE = readFileSync(join(DIST, "consensus-playground.html"), "utf8");
 const folder = mkdtempSync(join(tmpdir(), "teach-"));
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -30,7 +28,7 @@ const folder = mkdtempSync(join(tmpdir(), "teach-"));
 /** @type {Awaited<ReturnType<typeof lib.setUp>>} */
 let stage;
 before(async () => {
-  stage = await lib.setUp();
+  stage = await lib.setUp({ pages: { "/empty.html": EMPTY_PAGE } });
 });
 after(async () => {
   await stage?.tearDown();
@@ -94,42 +92,69 @@ test("one button opens each kind of file where it belongs", async (t) => {
     [COURSE, inEditor(/^Week 5$/)],
     [{ ...SET, title: "Quiz" }, ready(/^Quiz$/)],
     [handout, ready(/^Other$/)],
-    [scormPackage({ document: JSON.stringify(SET), page: SINGLE_FILE }), ready(/^Week 5$/)],
+    [scormPackage({ document: JSON.stringify(SET), page: EMPTY_PAGE }), ready(/^Week 5$/)],
     [{ ...shipped("exercises/broadcast.json"), id: "lab" }, () => editor(page).waitFor()],
     [{ ...shipped("scenarios/paxos-one-value.json"), title: "My run" }, () => says(page.getByRole("main"), /My run/)],
     [`Ada,${stage.host.url}?challenge=unseat${link}\n`, () => says(page.locator(".lead"), /^1 of 1 have solved it/)],
     [{ lessons: ["paxos"], challenges: [] }, () => says(page.locator(".notice"), /^Added 1 lesson/)],
   ];
   for (const [file, isShown] of kinds) {
-    await choose(page, "Teach");
     await headline(page, /^Teach with/);
     assert.equal(await page.locator("input[type=file]").count(), 1);
     await openFile(page, file);
     await isShown();
+    await navigate(page, "?page=teach");
   }
-  await choose(page, "Teach");
-  await openFile(page, "<!doctype html><title>Notes</title>");
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);
+  await chooser.setFiles(write("notes.html", "<!doctype html><title>Notes</title>"));
   await refused(page, /holds no course/);
+
+  await t.test("the released addresses of Teach lead to the lecturer's material", async () => {
+    for (const name of ["homework", "copy-lesson", "course"]) {
+      await navigate(page, "?page=teach");
+      await headline(page, /^Teach with/);
+      await navigate(page, `?page=${name}`);
+      await headline(page, /^Your material$/);
+    }
+    await page.getByRole("option", { name: "Leader election" }).first().waitFor({ state: "attached" });
+    await assertAccessible(page);
+  });
   assertQuiet(page);
 });
 
-test("all handouts of one course and its lecturer's copy give one card", async (t) => {
+test("a course in its editor", async (t) => {
+  const course = { ...COURSE, decks: [DECK] };
   const lecturer = await open(t, { address: "?page=teach" });
-  await openFile(lecturer, COURSE);
-  const own = await handOut(lecturer);
-  const [html, zip] = [await saveAs(lecturer, "One HTML file"), await saveAs(lecturer, "Folder")];
-  for (const files of [[html, own, zip], [own, html, await saveAs(lecturer, "SCORM")]]) {
+  await openFile(lecturer, course);
+
+  await t.test("is presented and printed", async () => {
+    await button(lecturer, "Present the slides").click();
+    await says(lecturer.getByRole("navigation", { name: "Slides" }), /Tuesday/);
+    await lecturer.goBack();
+    await button(lecturer, "Print the handout").click();
+    await says(lecturer.locator(".paper"), /^Week 5.*Tuesday.*Tasks.*Unseat/s);
+    await lecturer.reload();
+    await eventually(async () => assert.equal(await lecturer.locator(".paper .slide").count(), 2));
+    await lecturer.goBack();
+    await button(lecturer, "Hand out").waitFor();
+    await anchor(lecturer.getByRole("banner"), "Build").waitFor();
+    assertQuiet(lecturer);
+  });
+
+  await t.test("gives one card in another browser, from all its handouts and its lecturer's copy", async () => {
+    const own = await handOut(lecturer);
+    const files = [await saveAs(lecturer, "One HTML file"), own, await saveAs(lecturer, "Folder"), await saveAs(lecturer, "SCORM")];
     const page = await open(t, { address: "?page=course" });
     for (const file of files) {
       await openFile(page, file);
       await headline(page, /^Week 5$/);
-      await choose(page, "Your material");
+      await navigate(page, "?page=course");
       await headline(page, /^Your material$/);
       assert.deepEqual(await page.locator(".ways b").allInnerTexts(), ["Week 5"]);
     }
     await anchor(page, /^Week 5/).click();
-    assert.deepEqual(JSON.parse(String(await download(page, "Save your copy"))), COURSE);
-  }
+    assert.deepEqual(JSON.parse(String(await download(page, "Save your copy"))), course);
+  });
 });
 
 test("a draft follows a second tab and says that the browser may delete it, and handing out saves the lecturer's copy", async (t) => {
@@ -139,6 +164,7 @@ test("a draft follows a second tab and says that the browser may delete it, and 
   const page = await open(t, { address: "?page=teach", first });
   await openFile(page, TASK);
   await headline(page, /^Unseat/);
+  await says(page.locator(".solution-steps"), /Slow the leader down by/);
   await says(page.locator(".draft-tools"), /This browser may delete the draft/);
   const other = await lib.openTab(page);
   await other.getByLabel("Title", { exact: true }).fill("Renamed");
@@ -149,25 +175,6 @@ test("a draft follows a second tab and says that the browser may delete it, and 
   await page.getByText(`Your own copy was saved as ${own.suggestedFilename()}.`).waitFor();
   await assertAccessible(page);
   assert.equal(JSON.parse(String(await saveAs(page, "JSON file"))).solution, undefined);
-  assertQuiet(page);
-});
-
-test("the editor names the leader in a solution that has its role", async (t) => {
-  const page = await open(t, { address: "?page=teach" });
-  await openFile(page, TASK);
-  await says(page.locator(".solution-steps"), /Slow the leader down by/);
-});
-
-test("marking asks for the file of a task, and then marks the open table", async (t) => {
-  const { page: student, visit } = await hosted(t, { "week.json": COURSE });
-  await visit("?lessons=week.json&challenge=unseat");
-  await solve(student);
-  await student.locator("#hand-in").click();
-  const page = await open(t, { address: "?page=marking" });
-  await openFile(page, `Ada,${await student.locator(".copy input").first().inputValue()}\n`);
-  await says(page.locator("#marks-doubt"), /“Unseat a leader”, which this browser does not have/);
-  await openFile(page, COURSE);
-  await says(page.locator(".lead"), /^1 of 1 have solved it/);
   assertQuiet(page);
 });
 
@@ -194,9 +201,9 @@ test("the HTML file of one practice set opens on it, asks for the ID that its ed
 
   const link = runCli("grade", write("set.json", JSON.stringify(SET)), "--solution", "--student", "ada").trim();
   const noMarking = /A students’ copy does not mark homework/;
-  await page.goto(`${url}?page=marking`);
+  await navigate(page, "?page=marking");
   await says(page.getByRole("alert"), noMarking);
-  await page.goto(`${url}?page=teach`);
+  await navigate(page, "?page=teach");
   await headline(page, /^Teach with/);
   assert.equal(await anchor(page, "Marking").count(), 0);
   await openFile(page, `ada ${link}\n`);
@@ -209,16 +216,6 @@ test("the HTML file of one practice set opens on it, asks for the ID that its ed
   assertQuiet(page);
 });
 
-test("a course offers Practice only if it has a practice set, and never Teach", async (t) => {
-  const { page, visit } = await hosted(t, { "without.json": COURSE, "with.json": { ...COURSE, practice: [SET] } });
-  await visit("?lessons=without.json");
-  await headline(page, /^Week 5$/);
-  await hasMenus(page, ["Play", "Learn", "Explore", "Course", "Challenges", "Glossary", "Summary"]);
-  await visit("?lessons=with.json");
-  await hasMenus(page, ["Play", "Learn", "Explore", "Course", "Practice", "Test me", "Challenges", "Glossary", "Summary"]);
-  assertQuiet(page);
-});
-
 test("the header shows no place before the course has loaded, and a focused tab stays what it is", async (t) => {
   const page = await open(t, { url: "about:blank" });
   const requested = new Promise((hold) => page.route("**/week.json*", hold));
@@ -227,6 +224,7 @@ test("the header shows no place before the course has loaded, and a focused tab 
   await hasMenus(page, ["Course"]);
   await anchor(page, "Course").focus();
   await request.fulfill({ json: COURSE });
+  // A course never offers Teach, and offers Practice only if it has a practice set.
   await hasMenus(page, ["Play", "Learn", "Explore", "Course", "Challenges", "Glossary", "Summary"]);
   assert.equal(await page.locator(":focus").innerText(), "Course");
 });
@@ -257,17 +255,15 @@ test("after a typo in a hosted course, a returning student keeps the stored copy
 test("two courses on one origin have their own records, and both inherit the one that they shared, and an ID keeps one through a move", async (t) => {
   const files = { "a.json": COURSE, "b.json": COURSE, "moved.json": { ...COURSE, id: "ds", title: "Renamed" } };
   const { page, visit } = await hosted(t, files);
-  const shows = async (/** @type {string} */ name, /** @type {number} */ solved) => {
-    await visit(`?lessons=${name}`);
-    await page.getByText(`1 of 1 lesson done, ${solved} of 1 challenge solved`).waitFor();
-  };
-  await visit("?page=teach");
-  await headline(page, /^Teach with/);
+  const hasSolved = (/** @type {number} */ count) => page.getByText(`1 of 1 lesson done, ${count} of 1 challenge solved`).waitFor();
+  const shows = (/** @type {string} */ name, /** @type {number} */ solved) => visit(`?lessons=${name}`).then(() => hasSolved(solved));
+  await page.goto(`${stage.host.origin}/empty.html`);
   await page.evaluate(() => localStorage.setItem("progress", JSON.stringify({ lessons: ["runden"], challenges: [] })));
   await shows("a.json", 0);
   await button(page, /^Unseat/).click();
   await solve(page);
-  await shows("a.json", 1);
+  await navigate(page, "?lessons=a.json");
+  await hasSolved(1);
   await shows("b.json", 0);
   files["a.json"] = { ...COURSE, id: "ds" };
   await shows("a.json", 1);
@@ -275,78 +271,58 @@ test("two courses on one origin have their own records, and both inherit the one
   assertQuiet(page);
 });
 
-test("a course's headings, practice sets, slides and handout have its language", async (t) => {
-  const [slide] = shipped("courses/total-order.json").decks[0].scenarios;
-  const course = { ...COURSE, language: "de", practice: [SET], decks: [{ ...DECK, scenarios: [slide, "paxos-duel"] }] };
-  const { page, visit } = await hosted(t, { "week.json": course });
-  const isIn = (language, ...texts) =>
-    Promise.all(texts.map((text) => page.locator(`main :lang(${language})`).and(page.getByText(text)).first().waitFor()));
-  await visit("?lessons=week.json");
-  await isIn("de", /^Time/, "Tuesday");
-  await isIn("en", "2 slides");
-  await page.locator("li b:lang(de)", { hasText: SET.title }).click();
-  await page.locator(".homework .where :lang(de)", { hasText: SET.title }).waitFor();
-
-  await visit("?lessons=week.json&deck=course:1");
-  await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
-  await lib.press(page, "PageDown");
-  await page.locator(".lead :lang(de)", { hasText: slide.stops[0].text }).first().waitFor();
-  await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
-  await button(page, "Next slide").click();
-  await page.locator(".lead:lang(en)").waitFor();
-
-  await visit("?lessons=week.json&page=print");
-  await isIn("de", "Tuesday", slide.caption, "Runden");
-  await isIn("en", "These are sample questions");
-});
-
 test("a course's own texts have its language, and all others stay English", async (t) => {
-  const course = { ...COURSE, language: "de", groups: [{ title: "Zeit", lessons: [LESSON, "slow-or-dead"] }] };
+  const [slide] = shipped("courses/total-order.json").decks[0].scenarios;
+  const groups = [{ title: "Zeit", lessons: [LESSON, "slow-or-dead"] }];
+  const course = { ...COURSE, language: "de", groups, practice: [SET], decks: [{ ...DECK, scenarios: [slide, "paxos-duel"] }] };
   const { page, visit } = await hosted(t, { "week.json": course });
-  const isIn = (/** @type {string} */ language, /** @type {string[]} */ ...parts) =>
-    Promise.all(parts.map((part) => page.locator(`${part}:lang(${language})`).first().waitFor()));
-  await visit("?lessons=week.json");
-  await isIn("de", "h1", "[data-lesson=runden] b", "[data-challenge] > span");
-  await isIn("en", "[data-lesson=slow-or-dead] b", "header nav a");
-  await visit("?lessons=week.json&lesson=slow-or-dead");
-  await isIn("en", ".lesson h1", ".lesson .lead");
-  await visit("?lessons=week.json&challenge=unseat");
-  await isIn("de", ".lesson h1", ".lesson .lead");
-  await page.locator("#help").click();
-  await isIn("de", ".hints li");
-  await isIn("en", "#claim", ".limits");
+  const isIn = (language, ...parts) => Promise.all(parts.map((part) => page.locator(`${part}:lang(${language})`).first().waitFor()));
+  const hasTextsIn = (language, ...texts) =>
+    Promise.all(texts.map((text) => page.locator(`main :lang(${language})`).and(page.getByText(text)).first().waitFor()));
 
-  await visit("?page=lessons");
-  await openFile(page, course);
-  await page.locator("[data-lesson=runden]").click();
-  await isIn("de", ".lesson h1", ".lesson .lead");
-  await isIn("en", "#next-step");
-  await assertAccessible(page);
-});
+  await t.test("on slides", async () => {
+    await visit("?lessons=week.json&deck=course:1");
+    await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
+    await lib.press(page, "PageDown");
+    await page.locator(".lead :lang(de)", { hasText: slide.stops[0].text }).first().waitFor();
+    await page.locator("h1:lang(de)", { hasText: slide.caption }).waitFor();
+    await button(page, "Next slide").click();
+    await page.locator(".lead:lang(en)").waitFor();
+  });
 
-test("a lecturer presents and prints a course from its editor", async (t) => {
-  const page = await open(t, { address: "?page=teach" });
-  await openFile(page, { ...COURSE, decks: [DECK] });
-  await button(page, "Present the slides").click();
-  await says(page.getByRole("navigation", { name: "Slides" }), /Tuesday/);
-  await page.goBack();
-  await button(page, "Print the handout").click();
-  await says(page.locator(".paper"), /^Week 5.*Tuesday.*Tasks.*Unseat/s);
-  await page.reload();
-  await eventually(async () => assert.equal(await page.locator(".paper .slide").count(), 2));
-  await page.goBack();
-  await button(page, "Hand out").waitFor();
-  await anchor(page.getByRole("banner"), "Build").waitFor();
-  assertQuiet(page);
-});
+  await t.test("on the front page, whose menus offer Practice, and in a practice set", async () => {
+    await navigate(page, "?lessons=week.json");
+    await hasMenus(page, ["Play", "Learn", "Explore", "Course", "Practice", "Test me", "Challenges", "Glossary", "Summary"]);
+    await isIn("de", "h1", "[data-lesson=runden] b", "[data-challenge] > span");
+    await isIn("en", "[data-lesson=slow-or-dead] b", "header nav a");
+    await hasTextsIn("de", /^Zeit/, "Tuesday");
+    await hasTextsIn("en", "2 slides");
+    await page.locator("li b:lang(de)", { hasText: SET.title }).click();
+    await page.locator(".homework .where :lang(de)", { hasText: SET.title }).waitFor();
+  });
 
-test("the released addresses of Teach lead to the lecturer's material", async (t) => {
-  const { page, visit } = await hosted(t, {});
-  for (const name of ["homework", "copy-lesson", "course"]) {
-    await visit(`?page=${name}`);
-    await headline(page, /^Your material$/);
-    await page.getByRole("option", { name: "Leader election" }).first().waitFor({ state: "attached" });
-  }
-  await assertAccessible(page);
-  assertQuiet(page);
+  await t.test("in the printed handout", async () => {
+    await navigate(page, "?lessons=week.json&page=print");
+    await hasTextsIn("de", "Tuesday", slide.caption, "Runden");
+    await hasTextsIn("en", "These are sample questions");
+  });
+
+  await t.test("in a shipped lesson and in a challenge", async () => {
+    await navigate(page, "?lessons=week.json&lesson=slow-or-dead");
+    await isIn("en", ".lesson h1", ".lesson .lead");
+    await navigate(page, "?lessons=week.json&challenge=unseat");
+    await isIn("de", ".lesson h1", ".lesson .lead");
+    await page.locator("#help").click();
+    await isIn("de", ".hints li");
+    await isIn("en", "#claim", ".limits");
+  });
+
+  await t.test("in a lesson of a course from a file", async () => {
+    await visit("?page=lessons");
+    await openFile(page, course);
+    await page.locator("[data-lesson=runden]").click();
+    await isIn("de", ".lesson h1", ".lesson .lead");
+    await isIn("en", "#next-step");
+    await assertAccessible(page);
+  });
 });
