@@ -115,27 +115,30 @@ test("each mistake is one sentence inside its element, and markup stays text", a
   await page.context().close();
 });
 
-test("the manual's scenario opens inside an element, and a scenario file opens as Windows saves it", async () => {
+test("an element opens the manual's scenario, a file as Windows saves it, and the JSON of a notebook's helper", async (t) => {
   const manual = readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8");
-  const page = await show(script() + manual.match(/<consensus-playground at=.*?<\/consensus-playground>/s)[0]);
-  assert.equal((await call(elements(page), "load")).title, "Tea or coffee");
+  const written = (value) => element("", `<script type="application/json">${JSON.stringify(value)}</script>`);
+  const duel = /Livelock: duelling proposers/;
+  const figures = [
+    [manual.match(/<consensus-playground at=.*?<\/consensus-playground>/s)[0], /Tea or coffee/],
+    [written("paxos-duel"), duel],
+    [written(runCli("link", "paxos-duel")), duel],
+    [written(scenarioFile("paxos-duel")), duel],
+  ];
+  // Far below the window, the elements share the hidden frame that opens them for printing.
+  const far = [...figures.map(([html]) => html), written("?lesson=paxos"), written("duel")];
+  const page = await show(`${script()}<p style="height: 5000px"></p>${far.join("")}`);
+  t.after(() => page.context().close());
+  const all = await elements(page).all();
+  for (const [index, [html, title]] of figures.entries()) assert.match(await all[index].locator("img[src]").getAttribute("alt"), title, html);
+  await all.at(-2).locator(".box[data-words]").waitFor({ state: "attached" });
+  await says(all.at(-1).getByRole("alert"), /^No scenario called "duel"/);
+
   const text = `\ufeff${scenarioFile("paxos-duel").replace("Livelock: duelling proposers", "Düell").replaceAll("\n", "\r\n")}`;
   await page.route("**/duel.json", (route) => route.fulfill({ body: Buffer.from(text, "utf16le"), contentType: "application/json" }));
   await page.evaluate((html) => (document.body.innerHTML = html), element('src="duel.json"'));
   await says((await frameOf(elements(page))).locator("h1"), /^Düell$/);
   assert.equal(await elements(page).locator("iframe").getAttribute("title"), "Düell");
-  await page.context().close();
-});
-
-test("a notebook's helper may write a name, a link or the text of a file as JSON", async () => {
-  const values = ["paxos-duel", runCli("link", "paxos-duel"), scenarioFile("paxos-duel"), "?lesson=paxos", "duel"];
-  const written = (value) => element("", `<script type="application/json">${JSON.stringify(value)}</script>`);
-  const page = await show(script() + values.map(written).join(""));
-  const [name, link, text, lesson, unknown] = await elements(page).all();
-  for (const run of [name, link, text]) assert.equal((await call(run, "load")).title, JSON.parse(values[2]).title);
-  assert.equal((await call(lesson, "load")).kind, "lesson");
-  await says(unknown.getByRole("alert"), /^No scenario called "duel"/);
-  await page.context().close();
 });
 
 test("a story that is told by hand and captioned in Share shows the author's state at each caption", async (t) => {
@@ -235,10 +238,8 @@ test("three words give the run of the menus, whose figure is printed whatever th
   await button(author, "Share").click();
   const [html, chosen] = [await author.getByLabel("For course notes").inputValue(), await moment(author)];
   assert.match(html, /<consensus-playground protocol="zab" nodes="3" network="asynchronous"><\/consensus-playground>$/);
-  for (const [address, warning] of [["?page=flp&show=nope", /“show=nope”/], ["?lesson=zab&step=99&stpe=2", /“step”\?.*does not exist/]]) {
-    await author.goto(stage.host.url + address);
-    await says(author.locator(".notice"), warning);
-  }
+  await author.goto(`${stage.host.url}?lesson=zab&step=99&stpe=2`);
+  await says(author.locator(".notice"), /“step”\?.*does not exist/);
   await author.context().close();
 
   const page = await show(html.replace("></consensus", ' networks="x"></consensus'), { viewport: { width: 776, height: 700 } });

@@ -1,6 +1,7 @@
 // A reader goes through notes with several elements: scrolls, acts, leaves, comes back and prints.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { fastForward } from "./clock.mjs";
 import { anchor, assertQuiet, button, drawn, eventually, goesOn, moment, node, nodes, open, says, setUp } from "./lib.mjs";
 import { call, elements, frameOf, layoutShift, noteLayoutShifts, print, printSheets, visit } from "./notes.mjs";
 import { recordCanvasTexts } from "./text-faults.mjs";
@@ -78,7 +79,7 @@ test("a lesson keeps its step, its verdict and its tasks, and stays in its frame
     await eventually(async () => assert.deepEqual(await shown(), left));
   };
   await node(frame, 0).click();
-  await frame.locator(".corrected").waitFor();
+  await fastForward(frame, frame.locator(".corrected").waitFor());
   await comeBack();
 
   await lesson.evaluate((it) => {
@@ -166,8 +167,10 @@ async function assertApart(frame, one, other, gap) {
   assert(distances.length > 0 && Math.min(...distances) >= gap, `${one} is ${Math.min(...distances)} px from ${other}`);
 }
 
-test("on a phone, an untouched run offers no way back", async (t) => {
-  assert.equal(await button(await onPhone(t, "raft-election"), "Back to the original").count(), 0);
+test("on a phone, an untouched run offers no way back, and its roles are clear of the commit line", async (t) => {
+  const frame = await onPhone(t, "raft-election");
+  assert.equal(await button(frame, "Back to the original").count(), 0);
+  await assertApart(frame, ".rows .role", ".board > .line", 4);
 });
 
 test("on a phone, both links are shown with a suggestion, and cover nothing", async (t) => {
@@ -177,10 +180,6 @@ test("on a phone, both links are shown with a suggestion, and cover nothing", as
   await button(frame, "Back to the original").waitFor();
   assert(await anchor(frame, "Open in full").isVisible());
   await eventually(() => assertApart(frame, ".try > .link", ".try > .button, .clock, .board", 0));
-});
-
-test("on a phone, the roles are clear of the commit line", async (t) => {
-  await assertApart(await onPhone(t, "raft-election"), ".rows .role", ".board > .line", 4);
 });
 
 test("on a phone, a moving command shows its name", async (t) => {
