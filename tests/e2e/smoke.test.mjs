@@ -1,22 +1,20 @@
 // The page on a static host: under a sub-path, with its content-security policy.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { assertQuiet, eventually, open, says, setUp } from "./lib.mjs";
+import { assertQuiet, eventually, open, says, serve, setUp } from "./lib.mjs";
 
 let stage;
 before(async () => (stage = await setUp()));
 after(() => stage?.tearDown());
 
-test("the page opens under a sub-path without errors", async () => {
+test("the page opens under a sub-path without errors, and its policy refuses inline scripts and other hosts", async (t) => {
   const page = await open(stage);
   assert.equal(await page.title(), "consensus playground");
   await page.getByRole("link", { name: "Consensus playground" }).waitFor();
   assertQuiet(page);
-  await page.context().close();
-});
+  const base = new URL(stage.host.url).pathname;
+  assert.deepEqual(stage.host.requests.filter((path) => !path.startsWith(base)), [], "all requests go to the folder of the page");
 
-test("the content-security policy refuses inline scripts and other hosts", async () => {
-  const page = await open(stage);
   const ran = await page.evaluate(() => {
     const script = document.createElement("script");
     script.textContent = "window.inlineScriptRan = true";
@@ -24,19 +22,14 @@ test("the content-security policy refuses inline scripts and other hosts", async
     return window.inlineScriptRan === true;
   });
   assert.equal(ran, false);
-  const reached = await page.evaluate(() => fetch("http://localhost:9/").then(() => true, (error) => error.message));
-  assert.equal(reached, "Failed to fetch");
+  const other = await serve();
+  t.after(other.close);
+  const reached = await page.evaluate((url) => fetch(url).then(() => true, (error) => error.message), other.url);
+  assert.deepEqual([reached, other.requests], ["Failed to fetch", []]);
   const refused = (rule) =>
     eventually(() => assert(page.complaints.some((text) => text.includes(rule)), `refused by ${rule}`));
   await refused("script-src");
   await refused("connect-src");
-  await page.context().close();
-});
-
-test("all requests go to the folder of the page", async () => {
-  const page = await open(stage);
-  const base = new URL(stage.host.url).pathname;
-  assert.deepEqual(stage.host.requests.filter((path) => !path.startsWith(base)), []);
   await page.context().close();
 });
 

@@ -7,8 +7,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import binaryen from "binaryen";
 import { BINDINGS, FILE_LIST, PART_FILES } from "../../www/scripts/loader/names.mjs";
+import { fastForward } from "./clock.mjs";
 import { anchor, assertQuiet, button, details, eventually, goesOn, headline, lists, nodes, refused, says, serve, setUp, speed, until } from "./lib.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
 import { EMBEDDING_PAGES, event, isStopped, partsAfter, replaceParts, without } from "./parts.mjs";
@@ -49,8 +49,10 @@ test("the picture before the program is that of the opening run, and no other ad
   const leader = await page.locator(".first-picture .first b").innerText();
   const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.flatMap((it) => Object.values(it.getBoundingClientRect().toJSON())));
   const early = await boxes(".first-picture b");
+  assert.equal(await anchor(page, "Learn").count(), 0, "a test's click on a place waits for the program");
   page.release();
   await nodes(page, new RegExp(`^${leader}, leader`)).waitFor();
+  await anchor(page, "Learn").waitFor();
   await eventually(async () => {
     const shifts = (await boxes(".rows .node")).map((length, index) => Math.abs(length - early[index]));
     assert(Math.max(...shifts) < 5, `the nodes move by ${shifts} px`);
@@ -64,7 +66,7 @@ test("the picture before the program is that of the opening run, and no other ad
 
 test("a click waits for its part while the run plays on, and the notice names the click", async (t) => {
   const page = await without(t, whole, partsAfter("first"));
-  await goesOn(page, (await event(page)) + 20);
+  await fastForward(page, goesOn(page, (await event(page)) + 20));
   await anchor(page, "Teach").click();
   await page.getByText("Still loading “Teach”").waitFor();
   assert.doesNotMatch(page.url(), /teach/);
@@ -202,19 +204,41 @@ test("the library waits for the page's missing parts, and the built parts give t
   assertQuiet(page);
 });
 
-test("no function is emptied by the split", () => {
-  const emptied = (name) => {
-    const program = binaryen.readBinary(readFileSync(join(DIST, name)), binaryen.Features.All);
-    const all = Array.from({ length: program.getNumFunctions() }, (_, index) => binaryen.getFunctionInfo(program.getFunctionByIndex(index)));
-    return all.filter(({ module, body }) => !module && binaryen.getExpressionId(body) === binaryen.UnreachableId).length;
-  };
-  assert(PART_FILES.map(emptied).reduce((sum, count) => sum + count) <= emptied("consensus-playground_bg.wasm"));
-});
+/** Returns the number of functions in a WebAssembly module whose whole body is `unreachable`. Binaryen takes seconds to tell. */
+function countEmptied(bytes) {
+  const [HEADER_BYTES, CODE_SECTION, UNREACHABLE, END] = [8, 10, 0x00, 0x0b];
+  let offset = HEADER_BYTES;
+  function readNumber() {
+    let number = 0;
+    for (let factor = 1; ; factor *= 128) {
+      const byte = bytes[offset++];
+      number += (byte & 127) * factor;
+      if (!(byte & 128)) return number;
+    }
+  }
 
-test("a test's click on a place waits for the program, instead of leaving the picture before it", async (t) => {
-  const page = await without(t, built, "first.wasm", "", { reducedMotion: "reduce" });
-  await page.locator(".first-picture").waitFor();
-  assert.equal(await anchor(page, "Learn").count(), 0);
-  page.release();
-  await anchor(page, "Learn").waitFor();
+  while (offset < bytes.length && bytes[offset++] !== CODE_SECTION) {
+    const size = readNumber();
+    offset += size;
+  }
+  if (offset >= bytes.length) return 0;
+  readNumber();
+  let emptied = 0;
+  for (let functions = readNumber(); functions > 0; functions -= 1) {
+    const size = readNumber();
+    const end = offset + size;
+    // Each group of locals has a count and a type.
+    for (let numbers = 2 * readNumber(); numbers > 0; numbers -= 1) readNumber();
+    assert.equal(bytes[end - 1], END);
+    if (bytes.subarray(offset, end - 1).every((byte) => byte === UNREACHABLE) && offset < end - 1) emptied += 1;
+    offset = end;
+  }
+  return emptied;
+}
+
+test("no function is emptied by the split", () => {
+  // A module with two functions: `unreachable` with a local, and `nop`.
+  assert.equal(countEmptied(Buffer.from("0061736d01000000 010401600000 0303020000 0a0b02 0501017f000b 0300010b".replaceAll(" ", ""), "hex")), 1);
+  const emptied = (name) => countEmptied(readFileSync(join(DIST, name)));
+  assert(PART_FILES.map(emptied).reduce((sum, count) => sum + count) <= emptied("consensus-playground_bg.wasm"));
 });
