@@ -1,36 +1,24 @@
-// The manual in the site: its old addresses, its runs, its text for the search, and its place in the downloads.
-// tour.test.mjs checks its links.
+// The manual in the site: its old addresses, its runs, and its text for the search.
+// tour.test.mjs checks its links, and single-file.test.mjs and npm.test.mjs its place in the downloads.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, afterEach, before, test } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
-import { unzipSync } from "fflate";
+import { fileURLToPath } from "node:url";
+import { serializeOuter } from "parse5";
 import { attribute, elements as tags, find } from "../../tools/bundler/dom.mjs";
 import { render } from "../../tools/bundler/markdown.mjs";
-import { sample } from "./effort.mjs";
 import { assertAccessible, assertQuiet, button, closePages, eventually, runCli, headline, moment, open, serve, setUp, until } from "./lib.mjs";
 import { FILES, HTML, leadsSomewhere, PAGES, SECTIONS } from "./links.mjs";
 import { call, elements, frameOf, scheme } from "./notes.mjs";
-import { install } from "./npm.mjs";
-import { DIST } from "./server.mjs";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
-const temporary = mkdtempSync(join(tmpdir(), "manual-"));
 const json = (...path) => JSON.parse(readFileSync(join(...path), "utf8"));
 
 let stage;
-before(async () => {
-  stage = await setUp();
-  execFileSync(process.execPath, [join(ROOT, "tools/bundler/package.mjs"), DIST, temporary]);
-});
+before(async () => (stage = await setUp()));
 afterEach(() => closePages(stage.browser));
-after(async () => {
-  await stage?.tearDown();
-  rmSync(temporary, { recursive: true });
-});
+after(() => stage?.tearDown());
 
 /** Opens a page of the manual until the test ends. */
 async function read(t, name, options = {}) {
@@ -38,6 +26,8 @@ async function read(t, name, options = {}) {
   t.after(() => page.context().close());
   return page;
 }
+
+const picturesAreLoaded = () => document.images.length > 0 && [...document.images].every((image) => image.naturalWidth > 0);
 
 test("each document is a page, and the manual has only three files besides pages, pictures and sources", () => {
   const documents = readdirSync(join(ROOT, "docs")).filter((name) => name.endsWith(".md") && name !== "SUMMARY.md");
@@ -89,16 +79,13 @@ test("a browser follows an old address to its new place, and Back does not retur
   }
 });
 
-test("each picture is small, and is shown with alternative text", async (t) => {
+test("each picture is small, and is shown with alternative text", () => {
   const shown = new Set();
-  for (const [name, parsed] of [...PAGES].filter(([, page]) => tags(page, "img").length > 0)) {
-    const page = await read(t, name);
-    await until(page, () => [...document.images].every((image) => image.naturalWidth > 0));
+  for (const [name, parsed] of PAGES) {
     for (const image of tags(parsed, "img")) {
       assert(attribute(image, "alt").length > 20, name);
       shown.add(attribute(image, "src").split("?")[0]);
     }
-    await page.close();
   }
   const pictures = FILES.filter(([name]) => name.startsWith("pictures/"));
   assert(pictures.length > 0);
@@ -123,14 +110,26 @@ test("a link to a source file opens its text", async (t) => {
   assert.equal(await page.locator("pre").textContent(), readFileSync(join(ROOT, "crates/engine/examples/primary_backup.rs"), "utf8"));
 });
 
-test("every run in the manual starts", async (t) => {
-  const names = [...PAGES].filter(([, page]) => tags(page, "consensus-playground").length > 0).map(([name]) => name);
-  assert(names.includes("index.html"));
-  for (const name of sample(names)) {
-    const page = await read(t, name);
-    for (const element of await elements(page).all()) assert((await call(element, "load")).kind, name);
-    await page.close();
+test("every run in the manual opens", async (t) => {
+  const withRuns = [...PAGES].filter(([, page]) => tags(page, "consensus-playground").length > 0);
+  assert(withRuns.some(([name]) => name === "index.html"));
+  const scriptOf = (page) => tags(page, "script").find((script) => attribute(script, "src")?.startsWith("../embed.js"));
+  for (const [name, page] of withRuns) assert(scriptOf(page), name);
+
+  // Far below the window, the elements share a hidden frame, which opens each of them to print it.
+  const runs = withRuns.flatMap(([, page]) => tags(page, "consensus-playground").map((element) => serializeOuter(element)));
+  const page = await read(t, "limits.html");
+  await page.addScriptTag({ url: "../embed.js" });
+  await page.locator("main").evaluate((main, runs) => {
+    main.style.paddingTop = "9000px";
+    main.innerHTML = runs.join("");
+  }, [...runs, '<consensus-playground scenario="unknown"></consensus-playground>']);
+  async function errorsOf(element) {
+    await element.locator(".box:is([data-figure], [data-words])").or(element.getByRole("alert")).first().waitFor({ state: "attached" });
+    return element.getByRole("alert").allInnerTexts();
   }
+  for (const [index, run] of runs.entries()) assert.deepEqual(await errorsOf(elements(page).nth(index)), [], run);
+  assert.match((await errorsOf(elements(page).last())).join(), /^No scenario called/, "a wrong element is found out");
 });
 
 test("the manual leads to the playground and its search, and takes the colours that were chosen there", async (t) => {
@@ -145,10 +144,11 @@ test("the manual leads to the playground and its search, and takes the colours t
   assert.equal(request.url(), `${stage.host.url}?page=search&q=pre-vote`);
 });
 
-test("no page is wider than a phone, and pages are accessible in both colour schemes", async (t) => {
+test("no page is wider than a phone, each picture loads, and pages are accessible in both colour schemes", async (t) => {
   const page = await read(t, "limits.html", { viewport: { width: 390, height: 844 } });
   for (const [name, document] of PAGES) {
     await page.goto(`${stage.host.url}manual/${name}`, { waitUntil: "domcontentloaded" });
+    if (tags(document, "img").length > 0) await until(page, picturesAreLoaded);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
     assert.equal(tags(find(document, "main"), "h1").length, 1, name);
   }
@@ -185,7 +185,7 @@ test("after one visit to the playground the manual works offline, with its runs 
   await headline(page, /^Limits and performance$/);
   assert.equal(await page.evaluate(() => getComputedStyle(document.body).display), "grid");
   await page.goto(`${host.url}manual/stage.html`, { waitUntil: "commit" });
-  await until(page, () => document.images.length > 0 && [...document.images].every((image) => image.naturalWidth > 0));
+  await until(page, picturesAreLoaded);
 });
 
 test("the sections hold the plain text of each page but the glossary", () => {
@@ -197,21 +197,4 @@ test("the sections hold the plain text of each page but the glossary", () => {
   assert.match(text, /^The playground is static\. .* cargo xtask package .*:$/m, "a paragraph is a line");
   assert.doesNotMatch(text, /USB stick/, "the next section begins at its heading");
   assert(SECTIONS.find(({ address }) => address === "notes/#is-a-quorum-the-same-as-consensus").chapter);
-});
-
-test("the archive and the npm command carry the manual, and the single file only its sections", async (t) => {
-  const archive = unzipSync(readFileSync(join(temporary, "consensus-playground-site.zip")));
-  const installed = install();
-  t.after(installed.remove);
-  assert.equal(installed.command("site", "copy").status, 0);
-  for (const [name, bytes] of FILES) {
-    assert(bytes.equals(archive[`consensus-playground/manual/${name}`]), name);
-    assert(bytes.equals(readFileSync(join(installed.folder, "copy/manual", name))), name);
-  }
-
-  const page = await open(stage, { url: pathToFileURL(join(temporary, "consensus-playground.html")).href, offline: true });
-  t.after(() => page.context().close());
-  const packed = await page.locator("script[data-file^=manual]").evaluateAll((all) => all.map(({ dataset }) => dataset.file));
-  assert.deepEqual(packed, ["manual/sections.json"]);
-  assert.deepEqual(await page.evaluate(async () => (await window.playgroundFiles.file("manual/sections.json")).json()), SECTIONS);
 });

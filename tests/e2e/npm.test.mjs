@@ -1,11 +1,15 @@
-// The npm package: in Node, in TypeScript, in Vite and on a static host.
+// The npm package: in Node, in TypeScript, in Vite, on a static host and as a command.
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { unzipSync } from "fflate";
+import { filesIn } from "../../tools/bundler/folder.mjs";
+import * as homework from "./homework.mjs";
 import { assertQuiet, runCli, open, says, setUp } from "./lib.mjs";
 import { install } from "./npm.mjs";
+import { DIST } from "./server.mjs";
 
 const path = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 const json = (name) => JSON.parse(readFileSync(path(name), "utf8"));
@@ -214,11 +218,65 @@ test("a page that Vite has built gets the same results", async () => {
   await assertSameAsInNode(join(project.folder, "dist"), "");
 });
 
-test("the command copies the site, and a page beside it gets the same results from a static host", async () => {
+test("the command copies the site with its manual and its notices, and a page beside it gets the same results from a static host", async () => {
   assert.equal(project.command("site", "playground").status, 0);
   assert.equal(project.command("site", "playground").status, 0);
+  const documents = filesIn(DIST).filter(([name]) => name.startsWith("manual/") || name === "licences.txt");
+  assert(documents.length > 1);
+  for (const [name, bytes] of documents) assert(bytes.equals(readFileSync(join(project.folder, "playground", name))), name);
   project.write("static.html", pageThatImports("./playground/playground.js"));
   await assertSameAsInNode(project.folder, "static.html");
+});
+
+test("a lecturer without Rust makes a handout and a package, and marks a class, as `consensus` does", () => {
+  const [file, table] = ["unseat.json", "class.csv"].map((name) => join(project.folder, name));
+  project.write("unseat.json", `\uFEFF${JSON.stringify(homework.CHALLENGE)}`);
+  assert.equal(project.command("handout", file).stdout, runCli("handout", file));
+
+  const link = runCli("grade", file, "--solution", "--student", "Strauß").trim();
+  project.write("class.csv", Buffer.from(`Name;Link\r\nSTRAUSS;${link}\r\nJosé;${link}\r\n`, "latin1"));
+  const { stdout, stderr } = project.command("grade", file, "--submissions", table);
+  assert.equal(stdout, runCli("grade", file, "--submissions", table, "--csv"));
+  assert.match(stdout, /"STRAUSS";"yes".*\r\n"José";"no"/);
+  assert.match(stderr, /Windows-1252/);
+
+  project.write("class.csv", `Name,ID A,ID B,Link\nAda,strauss,jose,${link}\nBob,jose,strauss,${link}\n`);
+  assert.match(project.command("grade", file, "--submissions", table).stderr, /“ID A” or “ID B”; choose with --id-column/);
+  const chosen = [file, "--submissions", table, "--id-column", "ID B", "--name-column", "1", "--answer-column", "Link"];
+
+  const lists = { groups: [{ title: "Time", lessons: ["slow-or-dead"] }], exercises: ["election"], decks: ["consensus"] };
+  const challenges = [{ title: "Homework", challenges: ["unseat", "one-slow-node"] }];
+  project.write("week5.json", JSON.stringify({ version: 1, title: "Week 5", challenges, ...lists }));
+  const set = path("tests/released/84d26dc/practice.json");
+  const [list, worksheet] = ["list.csv", "worksheet.csv"].map((name) => join(project.folder, name));
+  project.write("list.csv", `Name,Login\n${[..."abcdefgh"].map((letter) => `X,${letter}1\n`).join("")}`);
+  project.write("worksheet.csv", `\uFEFFID number,Grade,Maximum Grade,Online text\r\nStrauß,,10.00,${link}\r\n`);
+  const timed = join(project.folder, "timed.csv");
+  const row = (status, grade, day) => `Strauß,${status},${grade},10.00,2027-03-0${day} 10:00,${link}\n`;
+  project.write("timed.csv", `ID number,Status,Grade,Maximum Grade,Submitted,Online text\n${row("Draft", "", 1)}${row("Done", "2", 1)}${row("Done", "", 5)}`);
+  for (const words of [
+    ["grade", file, "--submissions", timed, "--worksheet", "--deadline", "2027-03-02", "--accept", "draft", "--regrade"],
+    ["grade", file, "--submissions", timed, "--json", "--deadline", "2027-03-02"],
+    ["handout", file, "--class", list, "--id-column", "Login"],
+    ["grade", file, "--submissions", worksheet, "--worksheet", "--points", "2.5"],
+    ["grade", ...chosen, "--json"],
+    ["grade", file, "--solution", "--student", "Strauß"],
+    ["grade", file, link, "--student", "Strauß"],
+    ["handout", join(project.folder, "week5.json")],
+    ["handout", set, "--link"],
+  ]) {
+    const { status, stdout } = project.command(...words);
+    assert.deepEqual([status, stdout], [0, runCli(...words)], words.join(" "));
+  }
+  assert.equal(project.command("grade", ...chosen, "--table").stdout, runCli("grade", ...chosen));
+  assert.equal(project.command("grade", file, link, "--student", "José").status, 3);
+  assert.equal(project.command("grade", file, "impossible").status, 3);
+
+  assert.equal(project.command("scorm", file, "unseat.zip").status, 0);
+  assert("imsmanifest.xml" in unzipSync(readFileSync(join(project.folder, "unseat.zip"))));
+  project.write("wrong.json", JSON.stringify({ ...homework.CHALLENGE, personal: 1 }));
+  const refused = project.command("scorm", "wrong.json", "wrong.zip");
+  assert.deepEqual([refused.status, refused.stderr.split(":", 2)], [2, ["wrong.json", " personal"]]);
 });
 
 test("the command refuses wrong input with one sentence", () => {
