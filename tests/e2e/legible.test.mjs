@@ -8,10 +8,11 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { after, before, describe, test } from "node:test";
+import { describe, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { IS_QUICK, sample } from "./effort.mjs";
-import { actions, assertQuiet, choose, loaded, open, setUp } from "./lib.mjs";
+import { actions, assertQuiet, button, loaded } from "./lib.mjs";
+import { setUpPages } from "./shared-page.mjs";
 import { recordCanvasTexts, textFaults } from "./text-faults.mjs";
 
 const SCREEN = { address: "?view=lecture", smallest: 20, fixed: true };
@@ -37,7 +38,7 @@ const scenarios = readdirSync(FOLDER, { recursive: true })
 /** Runs in the page. Returns the links to the opening of each scenario, to `between` later moments, and to its end. */
 async function findMoments({ scenarios, between }) {
   const { Run } = await import(new URL("playground.js", document.baseURI).href);
-  return scenarios.flatMap(({ stem, text }, scenario) => {
+  return scenarios.flatMap(({ stem, text }) => {
     const [run, { nodes, opens_at_ms }] = [new Run(text, false), JSON.parse(text)];
     run.step(nodes);
     while (run.now_us < opens_at_ms * 1000 && run.step(1) > 0);
@@ -49,7 +50,7 @@ async function findMoments({ scenarios, between }) {
     const events = Array.from({ length: between + 2 }, (_, i) => opening + Math.round(length * (i / (between + 1)) ** 2));
     const moments = [...new Set(events)].map((event) => {
       run.seek(event);
-      return { scenario, name: `${stem}@${event}`, link: run.link(), hash: run.hash };
+      return { name: `${stem}@${event}`, link: run.link(), hash: run.hash };
     });
     run.free();
     return moments;
@@ -70,28 +71,20 @@ async function show({ link, hash } = {}) {
   document.getAnimations().forEach((animation) => animation.finish());
 }
 
-/** Runs in the page. Browsers ignore an address that changes too often, and the page would keep each moment in it. */
-const keepAddress = () => (history.replaceState = () => {});
+const { visit, openPage } = setUpPages({ first: recordCanvasTexts });
 
-let stage;
-let moments;
-before(async () => (stage = await setUp({ flags: ["--disable-ipc-flooding-protection"] })));
-after(() => stage?.tearDown());
-
-describe("no text of a scenario is cut off or overprinted", { concurrency: true }, () => {
+describe("no text of a scenario is cut off or overprinted", () => {
   const views = chosen.split(",");
   for (const [place, view] of views.entries()) {
-    test(view, async () => {
+    test(view, async (t) => {
       const { address, width, height, ...rules } = VIEWS[view];
-      const options = { viewport: { width, height }, colorScheme: DARK ? "dark" : "light" };
-      const page = await open(stage, { address, first: recordCanvasTexts, ...options });
-      await page.evaluate(keepAddress);
-      moments ??= page.evaluate(findMoments, { scenarios, between: Number(MOMENTS) });
-      assert(ONLY || (await moments).length > 200);
+      const options = { address, viewport: { width, height }, reducedMotion: "no-preference" };
+      const page = await (address ? openPage : visit)(t, options);
+      if (DARK) await page.emulateMedia({ colorScheme: "dark" });
+      assert(ONLY || scenarios.length > 100);
+      const shown = ALL || ONLY ? scenarios : sample(scenarios.filter((_, index) => index % views.length === place));
       const faults = [];
-      const own = sample([...scenarios.keys()].filter((scenario) => scenario % views.length === place));
-      const isShown = ({ scenario }) => ALL || ONLY || own.includes(scenario);
-      for (const moment of (await moments).filter(isShown)) {
+      for (const moment of await page.evaluate(findMoments, { scenarios: shown, between: Number(MOMENTS) })) {
         await page.evaluate(show, moment);
         faults.push(...(await page.evaluate(textFaults, rules)).map((fault) => `${view}: ${moment.name}: ${fault}`));
         if (SHOTS) await page.screenshot({ path: join(SHOTS, view, `${moment.name}.png`), fullPage: true });
@@ -119,6 +112,14 @@ const STARTS = [
 ];
 const PANELS = ["Algorithm", "Guarantees", "Events", "Messages in flight"];
 
+/** Opens a side panel by script, from the page or from the menu *More*. */
+async function openPanel(page, name) {
+  const control = button(page, name).first();
+  if (!(await control.isVisible())) await page.locator("#more").dispatchEvent("click");
+  await control.dispatchEvent("click");
+  await page.locator("#close-details").waitFor({ state: "attached" });
+}
+
 /** Clicks a card, a button for all messages, or an action on a node. `pick` chooses a number below its argument. */
 async function actAtRandom(page, pick) {
   const any = async (locator) => locator.nth(pick(await locator.count())).dispatchEvent("click");
@@ -128,12 +129,12 @@ async function actAtRandom(page, pick) {
   await any(actions(page).getByRole("button", { name: /^(Crash it|Restart it|Time out now|Cut it off|Send to n\d)$/ }));
 }
 
-describe("no text of a run that is told by hand is cut off or overprinted", { concurrency: true }, () => {
+describe("no text of a run that is told by hand is cut off or overprinted", () => {
   for (const [place, { name, viewport }] of BY_HAND.entries()) {
-    test(name, async () => {
+    test(name, async (t) => {
       const faults = [];
       for (const [number, address] of sample([...STARTS.entries()], place)) {
-        const page = await open(stage, { address, viewport, reducedMotion: "reduce", first: recordCanvasTexts });
+        const page = await visit(t, { address, viewport });
         let state = number + 1;
         const pick = (count) => (state = (state * 48271) % 0x7fffffff) % count;
         const check = async (step, fixed) => {
@@ -154,32 +155,37 @@ describe("no text of a run that is told by hand is cut off or overprinted", { co
         await check("Details", isLaptop && (await page.locator(".command-cost").count()) === 0);
         await page.locator("#show-details").dispatchEvent("click");
         for (const panel of PANELS) {
-          await choose(page, panel);
+          await openPanel(page, panel);
           await check(panel, isLaptop);
-          await page.locator("#close-details").click();
+          await page.locator("#close-details").dispatchEvent("click");
         }
         assertQuiet(page);
-        await page.context().close();
       }
       assert(faults.length === 0, `${faults.length} faults:\n${faults.join("\n")}`);
     });
   }
 });
 
-describe("no text of a lecture plan's slide is cut off or overprinted", { concurrency: true }, () => {
-  for (const plan of sample(["lab", "models-and-faults", "paxos-and-raft", "total-order"], 2)) {
-    test(plan, async () => {
+/** Runs in the page. Returns the number of the slide, whether it waits for a search, and whether the deck has ended. */
+const readSlide = () => ({
+  slide: document.querySelector(".deck").innerText.match(/\d+ of \d+/)[0],
+  isSearching: document.querySelector(".flp-progress") !== null,
+  hasEnded: /This was the last slide/.test(document.querySelector(".notice")?.textContent),
+});
+
+describe("no text of a lecture plan's slide is cut off or overprinted", () => {
+  for (const plan of ["lab", "models-and-faults", "paxos-and-raft", "total-order"]) {
+    test(plan, async (t) => {
       const { width, height, fixed } = VIEWS.projector;
       // The tiles beside a diagram have a smaller font than the stage.
       const smallest = 16;
-      const options = { viewport: { width, height }, reducedMotion: "reduce", first: recordCanvasTexts };
-      const page = await open(stage, { address: `?deck=courses/${plan}.json`, ...options });
-      await page.evaluate(keepAddress);
+      const page = await visit(t, { address: `?deck=courses/${plan}.json`, viewport: { width, height } });
       const faults = [];
-      for (let stop = 0; (await page.locator(".notice", { hasText: "This was the last slide." }).count()) === 0; stop++) {
+      for (let stop = 0; ; stop++) {
         await page.evaluate(show);
-        if ((await page.locator(".flp-progress").count()) > 0) await loaded(page);
-        const [slide] = (await page.getByRole("navigation", { name: "Slides" }).innerText()).match(/\d+ of \d+/);
+        const { slide, isSearching, hasEnded } = await page.evaluate(readSlide);
+        if (hasEnded) break;
+        if (isSearching) await loaded(page);
         const found = await page.evaluate(textFaults, { smallest, fixed });
         faults.push(...found.map((fault) => `slide ${slide}, stop ${stop}: ${fault}`));
         if (SHOTS && found.length > 0) await page.screenshot({ path: join(SHOTS, plan, `${stop}.png`) });

@@ -5,11 +5,11 @@
 /* global driver */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { IS_QUICK, sample } from "./effort.mjs";
 import { shipped, upload } from "./homework.mjs";
-import { assertQuiet, button, drawn, node, open, runCli, setUp } from "./lib.mjs";
-import { installDriver } from "./profile/driver.mjs";
+import { assertQuiet, button, drawn, node, runCli } from "./lib.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 import { findObstructions } from "./sweep/obstructions.mjs";
 import { AUTHORING, CHALLENGES, SCREENS } from "./sweep/screens.mjs";
 
@@ -23,9 +23,7 @@ const TEXTS =
 /** The nodes, and the headings of their columns. */
 const NODES = ".stage .node, .stage .heads :is(b, .value)";
 
-let stage;
-before(async () => (stage = await setUp({ flags: ["--disable-ipc-flooding-protection"] })));
-after(() => stage?.tearDown());
+const pages = setUpPages();
 
 /** One loaded page, which goes from state to state and collects the faults of each. */
 class Sweep {
@@ -34,10 +32,6 @@ class Sweep {
 
   constructor(page) {
     this.page = page;
-  }
-
-  async go(address) {
-    await this.page.evaluate((address) => driver.go(address), address);
   }
 
   /** Clicks by script, because the present size may hide the control. `check` finds out whether a pointer reaches it. */
@@ -63,7 +57,7 @@ class Sweep {
   async visit({ address, file, clicks = [], playsMs, scrolls }) {
     const essentials = scrolls ? TEXTS : undefined;
     let state = address;
-    await this.go(address);
+    await go(this.page, address);
     if (file) {
       await upload(this.page, JSON.stringify(file));
       await node(this.page, 0).waitFor();
@@ -86,8 +80,7 @@ class Sweep {
 function sweepTest(name, cases, visit) {
   const chosen = cases.filter(({ address }) => new RegExp(ONLY ?? "").test(address));
   test(name, { skip: chosen.length === 0 }, async (t) => {
-    const page = await open(stage, { viewport: SIZES[0], reducedMotion: "reduce", first: installDriver });
-    t.after(() => page.context().close());
+    const page = await pages.visit(t, { viewport: SIZES[0] });
     const sweep = new Sweep(page);
     for (const each of chosen) await visit(sweep, each);
     assert(sweep.faults.length === 0, `${sweep.faults.length} faults:\n${sweep.faults.join("\n")}`);
@@ -106,13 +99,11 @@ sweepTest("nothing is covered on a screen or in a dialog", sampleOf(SCREENS), (s
 
 sweepTest("nothing is covered in a challenge", sampleOf(CHALLENGES, { alike: true }), (sweep, visit) => sweep.visit(visit));
 
-sweepTest("nothing is covered while a lecturer makes homework", AUTHORING, (sweep, visit) => sweep.visit(visit));
-
 const SOLVED = ["two-leaders-at-once", "unseat-a-leader", "paxos-second-value"].map((id) => ({ id, address: `?challenge=${id}` }));
 
 sweepTest("nothing is covered in a challenge that someone else has solved", sampleOf(SOLVED), async (sweep, { id, address }) => {
   const link = runCli("grade", `www/challenges/${id}.json`, "--solution").trim();
-  await sweep.go(address + link);
+  await go(sweep.page, address + link);
   await sweep.page.locator("#foreign-run").waitFor();
   await sweep.check(`${address}, solved`);
 });
@@ -142,7 +133,7 @@ function answersTo(page, { answer }) {
 
 sweepTest("nothing is covered in a lesson, before or after a wrong answer", sampleOf(STEPS, { alike: true }), async (sweep, { step, address }) => {
   const { page } = sweep;
-  await sweep.go(address);
+  await go(page, address);
   await page.locator(".lesson .where").waitFor();
   await sweep.check(address);
   if (!step.ask) return;
@@ -158,3 +149,6 @@ sweepTest("nothing is covered in a lesson, before or after a wrong answer", samp
   }
   assert(wrongAnswers > 0, `${address}: no answer was wrong`);
 });
+
+// This test comes last, because the bar for making homework stays above all later runs.
+sweepTest("nothing is covered while a lecturer makes homework", AUTHORING, (sweep, visit) => sweep.visit(visit));
