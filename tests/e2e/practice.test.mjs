@@ -1,13 +1,11 @@
 // Practice questions, as a student meets them.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
-import { sample } from "./effort.mjs";
-import { assertAccessible, assertQuiet, button, choose, details, headline, open, press, refused, says, setUp } from "./lib.mjs";
+import { test } from "node:test";
+import { assertAccessible, assertQuiet, button, choose, details, headline, press, refused, says } from "./lib.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
+const { stage, visit, openPage } = setUpPages();
 
 /** The questions as native code computes them. */
 const pinned = [
@@ -17,25 +15,26 @@ const pinned = [
 const answers = (page) => page.locator(".answers");
 const outcome = (page) => page.locator(".outcome");
 
-test("on a phone, the link of each kind opens the question of native code, and all of it fits the width", async () => {
+test("on a phone, the link of each kind opens the question of native code, and all of it fits the width", async (t) => {
   const questions = pinned.filter(({ seed }) => seed === "0");
   assert.equal(questions.length, 25);
-  const page = await open(stage, { viewport: { width: 390, height: 740 }, hasTouch: true, reducedMotion: "reduce" });
-  for (const { kind, seed, ask, answer } of sample(questions)) {
-    await page.goto(`${stage.host.url}?practice=${kind}&seed=${seed}`);
+  const page = await openPage(t, { address: "?page=practice", viewport: { width: 390, height: 740 }, hasTouch: true });
+  for (const [index, { kind, seed, ask, answer }] of questions.entries()) {
+    // On a fast machine, taps on two questions would count as a double tap, whose second half the page ignores.
+    const select = (control) => (index === 0 ? control.tap() : control.click());
+    await go(page, `?practice=${kind}&seed=${seed}`);
     await answers(page).waitFor();
     assert.equal(await page.locator("h1").innerText(), ask);
-    for (const choice of answer) await button(answers(page), choice).tap();
-    if (await page.locator(".several").count()) await button(page, "Check").tap();
+    for (const choice of answer) await select(button(answers(page), choice));
+    if (await page.locator(".several").count()) await select(button(page, "Check"));
     await says(outcome(page), /^Right\./);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, kind);
   }
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("a wrong answer gets the reason and the rule, and leads on to the run and to the next question", async () => {
-  const page = await open(stage, { address: "?practice=raft-vote&seed=0" });
+test("a wrong answer gets the reason and the rule, and leads on to the run and to the next question", async (t) => {
+  const page = await visit(t, { address: "?practice=raft-vote&seed=0" });
   await assertAccessible(page);
   await button(page, "It grants the vote").focus();
   await press(page, "Enter");
@@ -59,12 +58,11 @@ test("a wrong answer gets the reason and the rule, and leads on to the run and t
   assert.equal(await outcome(page).innerText(), explanation);
   await says(answers(page).locator("[aria-pressed=true]"), /^It refuses/);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("where several answers apply, only a selected right answer gets a tick", async () => {
+test("where several answers apply, only a selected right answer gets a tick", async (t) => {
   const { kind, seed, answer } = pinned.find((question) => question.answer.length > 1);
-  const page = await open(stage, { address: `?practice=${kind}&seed=${seed}` });
+  const page = await visit(t, { address: `?practice=${kind}&seed=${seed}` });
   await button(answers(page), answer[0]).click();
   await button(page, "Check").click();
   await says(outcome(page), /^Not quite/);
@@ -73,11 +71,10 @@ test("where several answers apply, only a selected right answer gets a tick", as
   assert.deepEqual(marks.filter(({ ticked }) => ticked).map(({ text }) => text), [answer[0]]);
   assert.equal(marks.filter(({ text }) => text.endsWith("missed")).length, answer.length - 1);
   await assertAccessible(page);
-  await page.context().close();
 });
 
-test("Learn leads to practice, a reload keeps the question, and the back button leads out", async () => {
-  const page = await open(stage);
+test("Learn leads to practice, a reload keeps the question, and the back button leads out", async (t) => {
+  const page = await visit(t);
   await choose(page, "Practice");
   await page.locator("[data-practice=paxos-value]").first().click();
   await headline(page, /^Which value does n\d propose now/);
@@ -89,14 +86,12 @@ test("Learn leads to practice, a reload keeps the question, and the back button 
   await page.locator("#practice").waitFor();
   assert.doesNotMatch(page.url(), /practice=/);
   assertQuiet(page);
-  await page.context().close();
 });
 
-test("an address with an unknown kind or a bad seed says so, and shows the kinds", async () => {
+test("an address with an unknown kind or a bad seed says so, and shows the kinds", async (t) => {
   for (const [address, sentence] of [["?practice=pbft", /no kind of practice question called “pbft”/], ["?practice=vr-log&seed=x", /whole number, not “x”/]]) {
-    const page = await open(stage, { address });
+    const page = await visit(t, { address });
     await refused(page, sentence);
     await page.locator("#practice").waitFor();
-    await page.context().close();
   }
 });
