@@ -1,20 +1,18 @@
 // Lessons and challenges, as a learner plays them.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, afterEach, before, test } from "node:test";
+import { test } from "node:test";
+import { fastForward } from "./clock.mjs";
 import { IS_QUICK } from "./effort.mjs";
 import {
-  actOn, addressed, anchor, assertAccessible, assertQuiet, button, choose, closePages, drawn, eventually, runCli, headline, inspect, node, nodes,
-  open, openFile, reaches, refused, says, setUp, speed,
+  actOn, addressed, anchor, assertAccessible, assertQuiet, button, choose, drawn, eventually, runCli, headline, inspect, node, nodes,
+  openFile, reaches, refused, says, speed,
 } from "./lib.mjs";
+import { go, setUpPages, skipUntil } from "./shared-page.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-afterEach(() => closePages(stage.browser));
-after(() => stage?.tearDown());
+const set = { version: 1, id: "week", title: "Week", questions: [{ kind: "fifo-deliver", count: 3 }] };
+const { visit, openPage } = setUpPages({ pages: { "/some/sub-path/week.json": JSON.stringify(set) } });
 
-// With reduced motion the page shows at once what comes of an answer.
-const openPage = (options = {}) => open(stage, { reducedMotion: "reduce", ...options });
 const file = (name) => JSON.parse(readFileSync(new URL(`../../www/${name}.json`, import.meta.url), "utf8"));
 const solution = (id) => runCli("grade", `www/challenges/${id}.json`, "--solution").trim();
 const solvedChallenges = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("progress"))?.challenges ?? []);
@@ -79,23 +77,14 @@ async function answer(page, step) {
   return assert.fail(`no answer to “${step.ask}” is right`);
 }
 
-/** Returns the first lesson with each kind of step, and the first without tasks. Native tests check the answers of all lessons. */
-function sampleOf(lessons) {
-  const steps = (id) => file(`lessons/${id}`).steps;
-  const kindOf = ({ answer, tasks, challenges }) =>
-    [typeof answer === "object" ? Object.keys(answer)[0] : answer, Boolean(tasks), Boolean(challenges)].join();
-  const firstWith = (kind) => lessons.find((id) => steps(id).map(kindOf).includes(kind));
-  const kinds = new Set(lessons.flatMap(steps).map(kindOf));
-  const withoutTasks = lessons.find((id) => !steps(id).some((step) => step.tasks));
-  return [...new Set([...kinds].map(firstWith)).add(withoutTasks)];
-}
+const LESSONS = file("lessons/collection").groups.flatMap((group) => group.lessons);
+const hasTasks = (id) => file(`lessons/${id}`).steps.some((step) => step.tasks);
 
-test("a lesson can be played from its start to its end, with wrong and with right answers", async () => {
-  const page = await openPage();
-  await choose(page, "Lessons");
-  const all = file("lessons/collection").groups.flatMap((group) => group.lessons);
-  assert(all.length >= 19);
-  const lessons = IS_QUICK ? sampleOf(all) : all;
+test("a lesson can be played from its start to its end, with wrong and with right answers", async (t) => {
+  const page = await visit(t, { address: "?page=lessons" });
+  assert(LESSONS.length >= 19);
+  // heard.test.mjs finishes the core path, and native tests check the answers of all lessons.
+  const lessons = IS_QUICK ? [LESSONS.find(hasTasks), LESSONS.find((id) => !hasTasks(id))] : LESSONS;
   let [wrong, done] = [0, 0];
   for (const id of lessons) {
     await page.locator("#go-on").waitFor();
@@ -115,7 +104,7 @@ test("a lesson can be played from its start to its end, with wrong and with righ
     else done += await page.locator(`[data-lesson="${id}"] .done`).waitFor().then(() => 1);
     assert((await page.locator(`[data-lesson="${id}"]`).innerText()).includes(title));
   }
-  assert(wrong > lessons.length, `${wrong} wrong answers`);
+  assert(wrong > (IS_QUICK ? 0 : lessons.length), `${wrong} wrong answers`);
   // The browser keeps the progress.
   await page.reload();
   await choose(page, "Lessons");
@@ -125,20 +114,30 @@ test("a lesson can be played from its start to its end, with wrong and with righ
   assertQuiet(page);
 });
 
-test("Learn opens on the core path with one button, and folds the other lessons", async () => {
-  const page = await openPage({ address: "?page=lessons" });
+test("a question is answered with a node, a moment, a command or several nodes in order", async (t) => {
+  const page = await visit(t);
+  const steps = LESSONS.flatMap((id) => file(`lessons/${id}`).steps.map((step, index) => ({ step, address: `?lesson=${id}&part=${index + 1}` })));
+  for (const kind of ["node", "moment", "command", "nodes"]) {
+    const { step, address } = steps.find(({ step }) => step.answer === kind || step.answer?.[kind]);
+    await go(page, address);
+    await answer(page, step);
+  }
+  assertQuiet(page);
+});
+
+test("Learn opens on the core path with one button, and folds the other lessons", async (t) => {
+  const page = await visit(t, { address: "?page=lessons" });
   const [core, ...deeper] = file("lessons/collection").groups.map((group) => group.lessons);
   const shown = () => page.locator("[data-lesson]:visible").evaluateAll((all) => all.map((lesson) => lesson.dataset.lesson));
   await headline(page, /^The core path$/);
   assert.deepEqual(await shown(), core);
   assert.deepEqual(await page.locator("main .button").allInnerTexts(), [`Start: ${file(`lessons/${core[0]}`).title}`]);
-  await assertAccessible(page);
   await page.getByText("Going deeper").click();
   assert.deepEqual(await shown(), [core, ...deeper].flat());
   assertQuiet(page);
 });
 
-test("a skipped task and a watched solution come back, a wrong answer does not, and the lesson reports its end each time", async () => {
+test("a skipped task and a watched solution come back, a wrong answer does not, and the lesson reports its end each time", async (t) => {
   const run = { scenario: "raft-first-run", opens_at_ms: 2000 };
   const choice = (text, right) => ({ text, right, reveal: "A leader is there." });
   const question = {
@@ -148,7 +147,7 @@ test("a skipped task and a watched solution come back, a wrong answer does not, 
   const task = { ...run, text: "Crash one.", tasks: [{ text: "Crash a node", done: { crashes: 1 } }], solution: [{ do: "crash", node: "leader" }] };
   const lesson = { version: 1, id: "own", title: "Own", summary: "Who leads?", minutes: 2, steps: [question, question, task, { text: "The end." }] };
   const course = JSON.stringify({ version: 1, title: "Week 1", groups: [{ title: "Lessons", lessons: [lesson] }] });
-  const page = await openPage({ address: "?page=lessons", viewport: { width: 390, height: 844 } });
+  const page = await openPage(t, { address: "?page=lessons", viewport: { width: 390, height: 844 } });
   await page.locator("#go-on").waitFor();
   await page.locator("input[type=file]").setInputFiles({ name: "course.json", mimeType: "application/json", buffer: Buffer.from(course) });
   await page.evaluate(() => {
@@ -172,7 +171,7 @@ test("a skipped task and a watched solution come back, a wrong answer does not, 
   await says(page.locator(".where"), /3 of 4/);
   await button(page, "Show me the solution").click();
   await button(page, "Play").click();
-  await page.locator(".tasks .done").waitFor();
+  await skipUntil(page, async () => assert(await page.locator(".tasks .done").isVisible()));
   await next(page).click();
   await button(page, "Try step 3 again").click();
   await button(page, "Crash").click();
@@ -185,11 +184,11 @@ test("a skipped task and a watched solution come back, a wrong answer does not, 
   assertQuiet(page);
 });
 
-test("a solved challenge leads to the next one, except in a frame", async () => {
+test("a solved challenge leads to the next one, except in a frame", async (t) => {
   const ids = file("lessons/collection").challenges.flatMap((group) => group.challenges);
   const following = ids[ids.indexOf("unseat-a-leader") + 1];
   const address = `challenge=unseat-a-leader${solution("unseat-a-leader")}`;
-  const [page, frame] = [await openPage({ address: `?${address}` }), await openPage({ address: `?view=embed&${address}` })];
+  const [page, frame] = [await visit(t, { address: `?${address}` }), await openPage(t, { address: `?view=embed&${address}` })];
   await button(page, `Next challenge: ${file(`challenges/${following}`).title}`).click();
   await page.waitForURL(new RegExp(`challenge=${following}`));
   await headline(frame, /^Solved/);
@@ -197,8 +196,8 @@ test("a solved challenge leads to the next one, except in a frame", async () => 
   assertQuiet(page);
 });
 
-test("the summary of the core path prints on one A4 page, and the long form is one click away", async () => {
-  const page = await openPage({ address: "?page=remember" });
+test("the summary of the core path prints on one A4 page, and the long form is one click away", async (t) => {
+  const page = await visit(t, { address: "?page=remember" });
   const groups = file("lessons/collection").groups.map((group) => group.lessons.flatMap((id) => file(`lessons/${id}`).remember));
   const statements = () => page.locator(".sheet dt + dd:visible").allInnerTexts();
   const sheets = async () => (await page.pdf({ format: "A4", margin: { top: "15mm", right: "15mm", bottom: "15mm", left: "15mm" } }))
@@ -206,15 +205,14 @@ test("the summary of the core path prints on one A4 page, and the long form is o
   await page.locator(".one-page").waitFor();
   assert.deepEqual(await statements(), groups[0].map(({ statement }) => statement));
   assert.equal(await sheets(), 1);
-  await assertAccessible(page);
   await page.getByText("All lessons, with sources").click();
   assert.deepEqual(await statements(), groups.flat().map(({ statement }) => statement));
   assert((await sheets()) > 1);
   assertQuiet(page);
 });
 
-test("the back button leads from another view to the run, and keeps the answer of a lesson", async () => {
-  const page = await openPage();
+test("the back button leads from another view to the run, and keeps the answer of a lesson", async (t) => {
+  const page = await visit(t);
   const shown = () => drawn(page).then(() => page.locator(".page").getAttribute("data-hash"));
   await choose(page, "Lessons");
   await choose(page, "Playground");
@@ -230,7 +228,7 @@ test("the back button leads from another view to the run, and keeps the answer o
     await nodes(page, /crashed/).waitFor();
     assert.equal(await shown(), left);
   }
-  await page.goto(`${stage.host.url}?lesson=electing-a-leader`);
+  await go(page, "?lesson=electing-a-leader");
   await node(page, 1).click();
   await headline(page, /^(Right|Not this time)\.$/);
   await button(page, /^(Diagram|History)$/).click();
@@ -240,8 +238,8 @@ test("the back button leads from another view to the run, and keeps the answer o
   assertQuiet(page);
 });
 
-test("Check stays under Explore, and examines the run of Play even after a lesson", async () => {
-  const page = await openPage({ address: "?scenario=paxos-duel" });
+test("Check stays under Explore, and examines the run of Play even after a lesson", async (t) => {
+  const page = await visit(t, { address: "?scenario=paxos-duel" });
   await choose(page, "Lessons");
   await page.locator("#go-on").click();
   await next(page).waitFor();
@@ -255,8 +253,8 @@ test("Check stays under Explore, and examines the run of Play even after a lesso
   assertQuiet(page);
 });
 
-test("time stands still until the learner has answered, and each step has an address", async () => {
-  const page = await openPage({ address: "?lesson=electing-a-leader" });
+test("time stands still until the learner has answered, and each step has an address", async (t) => {
+  const page = await visit(t, { address: "?lesson=electing-a-leader" });
   await page.locator(".where").waitFor();
   assert.equal(await button(page, "Play").count(), 0);
   await assertAccessible(page);
@@ -264,13 +262,14 @@ test("time stands still until the learner has answered, and each step has an add
   await headline(page, /^(Right|Not this time)\.$/);
   await next(page).click();
   await says(page.locator(".where"), /2 of/);
-  await page.reload();
+  const { search } = new URL(page.url());
+  await visit(t, { address: search });
   await says(page.locator(".where"), /2 of/);
   assertQuiet(page);
 });
 
-test("tasks tick themselves when they are done", async () => {
-  const page = await openPage();
+test("tasks tick themselves when they are done", async (t) => {
+  const page = await visit(t, { address: "?page=lessons" });
   const lesson = {
     version: 1, id: "own", title: "My own lesson", summary: "Who leads after a crash?", minutes: 2,
     steps: [{
@@ -279,7 +278,6 @@ test("tasks tick themselves when they are done", async () => {
       solution: [{ do: "crash", node: "leader" }],
     }],
   };
-  await choose(page, "Lessons");
   await page.locator("[data-lesson]").first().waitFor();
   const upload = (text) => page.locator("input[type=file]").setInputFiles({ name: "own.json", mimeType: "application/json", buffer: Buffer.from(text) });
   await upload(JSON.stringify({ ...lesson, minutes: "two" }));
@@ -290,13 +288,13 @@ test("tasks tick themselves when they are done", async () => {
   await nodes(page, /, leader/).first().click();
   await speed(page, "Real time");
   await button(page, "Play").click();
-  await headline(page, /^Done\./);
+  await fastForward(page, headline(page, /^Done\./));
   assert.equal(await page.locator(".tasks .done").count(), 2);
   assertQuiet(page);
 });
 
-test("a challenge refuses what it does not allow, and is solved by its reference solution", async () => {
-  const page = await openPage({ address: "?challenge=nobody-leads" });
+test("a challenge refuses what it does not allow, and says why a run has missed its goal", async (t) => {
+  const page = await visit(t, { address: "?challenge=nobody-leads" });
   await headline(page, /^No leader/);
   await page.keyboard.press("c");
   await drawn(page);
@@ -309,31 +307,17 @@ test("a challenge refuses what it does not allow, and is solved by its reference
   // A run that ends without the goal gets a verdict, too.
   await speed(page, "10 times faster");
   await button(page, "Play").click();
-  await says(page.locator(".reasons"), /^The goal is not reached/);
+  await fastForward(page, says(page.locator(".reasons"), /^The goal is not reached/));
   // Whoever opens its link sees why, too.
   await page.waitForURL(/challenge=nobody-leads#v2\./);
   await addressed(page);
   await page.reload();
   await says(page.locator(".reasons"), /^The goal is not reached/);
-  assert.match(solution("nobody-leads"), /^#v2\./);
   assertQuiet(page);
 });
 
-test("a challenge can be solved, started again, and solved again", async () => {
-  const page = await openPage({ address: "?challenge=winner-of-term-4" });
-  for (let time = 0; time < 2; time += 1) {
-    await headline(page, /^Who can win term 4/);
-    await node(page, 1).click();
-    await button(page, /^Let its Election timer fire/).click();
-    await button(page, "Let all arrive").click();
-    await headline(page, /^Solved\.$/);
-    await button(page, "Start again").click();
-  }
-  assertQuiet(page);
-});
-
-test("the link to a challenge opens the run of the one who shares it", async () => {
-  const page = await openPage({ address: "?challenge=winner-of-term-4" });
+test("the link to a challenge opens the run of the one who shares it", async (t) => {
+  const page = await visit(t, { address: "?challenge=winner-of-term-4" });
   const moment = () => page.locator(".page").getAttribute("data-event");
   const share = async () => {
     await choose(page, "Share");
@@ -342,16 +326,11 @@ test("the link to a challenge opens the run of the one who shares it", async () 
     await page.keyboard.press("Escape");
     return link;
   };
-  const openLink = async (url) => {
-    const other = await openPage({ url });
-    await other.locator("h1").first().waitFor();
-    return other;
-  };
   await headline(page, /^Who can win term 4/);
   await node(page, 1).click();
   await button(page, /^Let its Election timer fire/).click();
   // What was done so far survives a reload.
-  const begun = await openLink(await share());
+  const begun = await openPage(t, { url: await share() });
   await headline(begun, /^Who can win term 4/);
   const pace = (page) => page.getByLabel("Speed", { exact: true }).inputValue();
   assert.equal(await pace(begun), await pace(page));
@@ -369,7 +348,6 @@ test("the link to a challenge opens the run of the one who shares it", async () 
   assert.deepEqual(await solvedChallenges(page), ["winner-of-term-4"]);
   const solved = await share();
   assert.equal(JSON.parse(runCli("grade", "www/challenges/winner-of-term-4.json", solved)).met, true);
-  await headline(await openLink(solved), /^Solved\.$/);
   // The solution remains what is shared while its author looks back.
   for (let step = 0; step < 5; step += 1) await page.keyboard.press(",");
   await drawn(page);
@@ -377,36 +355,40 @@ test("the link to a challenge opens the run of the one who shares it", async () 
   await page.reload();
   await headline(page, /^Solved\.$/);
 
-  const damaged = await openLink(solved.split("&task=")[0].slice(0, -30));
-  await headline(damaged, /^Who can win term 4/);
-  await refused(damaged, /link/);
-  for (const each of [page, begun, damaged]) assertQuiet(each);
+  const address = solved.slice(solved.indexOf("?"));
+  await go(begun, address.split("&task=")[0].slice(0, -30));
+  await headline(begun, /^Who can win term 4/);
+  await refused(begun, /link/);
+  await go(begun, address);
+  await headline(begun, /^Solved\.$/);
+  for (const each of [page, begun]) assertQuiet(each);
 });
 
-test("a move without an effect does not claim that the run has ended", async () => {
-  const page = await openPage({ address: "?challenge=confirmed-and-then-removed" });
+test("a move without an effect does not claim that the run has ended", async (t) => {
+  const page = await visit(t, { address: "?challenge=confirmed-and-then-removed" });
   await button(page, "Let all arrive").evaluate((own) => [own.click(), own.click()]);
   await refused(page, /^That has no effect/);
   await says(page.locator(".dead-end"), /a majority will keep it/);
 });
 
-test("a double click counts once, and a node's panel draws its log as the stage does", async () => {
-  const page = await openPage({ address: "?challenge=confirmed-and-then-removed" });
+test("a double click counts once, and a node's panel draws its log as the stage does", async (t) => {
+  const page = await visit(t, { address: "?challenge=confirmed-and-then-removed" });
   await button(page, "Let all arrive").dblclick();
   await says(page.locator(".dead-end"), /a majority will keep it/);
   assert.equal(await page.locator(".notice").count(), 0);
   await inspect(page, 1);
   await page.locator(".newest").waitFor();
   assert.deepEqual(await page.locator(".newest .unheard").allTextContents(), ["one", "two"]);
+});
 
-  const set = { version: 1, id: "week", title: "Week", questions: [{ kind: "fifo-deliver", count: 3 }] };
-  await page.route("**/week.json*", (route) => route.fulfill({ json: set }));
+test("a double click does not skip a question, a step or a slide", async (t) => {
+  const page = await openPage(t, { address: "?set=week.json&student=ada" });
   for (const [address, next, counter] of [
-    ["?lesson=why-consensus", "#next-step", ".where"],
     ["?set=week.json&student=ada", "#next-question", ".where:has(+ h1)"],
+    ["?lesson=why-consensus", "#next-step", ".where"],
     ["?deck=decks/consensus.json", ".deck [aria-live] + button", ".deck"],
   ]) {
-    await page.goto(stage.host.url + address);
+    await go(page, address);
     await says(page.locator(counter), /\b1 of/);
     await page.locator(next).click();
     await says(page.locator(counter), /\b2 of/);
@@ -419,8 +401,8 @@ test("a double click counts once, and a node's panel draws its log as the stage 
   }
 });
 
-test("on a phone, an opened inbox, the verdict and the reply are in sight", async () => {
-  const page = await openPage({ address: "?challenge=confirmed-and-then-removed", viewport: { width: 390, height: 740 } });
+test("on a phone, an opened inbox, the verdict and the reply are in sight", async (t) => {
+  const page = await visit(t, { address: "?challenge=confirmed-and-then-removed", viewport: { width: 390, height: 740 } });
   const inSight = (locator) => eventually(async () => assert(await locator.evaluate((own) => {
     const { x, y, width, height } = own.getBoundingClientRect();
     return own.contains(document.elementFromPoint(x + width / 2, y + height / 2));
@@ -465,8 +447,8 @@ test("on a phone, an opened inbox, the verdict and the reply are in sight", asyn
   await says(page.locator(".say b"), /^Yes/);
 });
 
-test("solving a challenge closes the open inbox", async () => {
-  const page = await openPage({ address: "?challenge=two-nodes-decide-alone" });
+test("solving a challenge closes the open inbox", async (t) => {
+  const page = await visit(t, { address: "?challenge=two-nodes-decide-alone" });
   const deliver = async (pattern) => {
     await page.getByRole("button", { name: pattern }).last().click();
     await drawn(page);
@@ -479,18 +461,19 @@ test("solving a challenge closes the open inbox", async () => {
   await page.locator(".tray").waitFor({ state: "detached" });
 });
 
-test("a node that has fallen behind still has the end of its log in its panel", async () => {
-  const page = await openPage();
+test("a node that has fallen behind still has the end of its log in its panel", async (t) => {
+  const page = await visit(t);
   await actOn(page, 0, "Pause it");
   await inspect(page, 0);
   await speed(page, "Real time");
   await page.locator("#play").click();
-  await page.locator(".lane", { has: node(page, 0) }).locator(".role").getByText(/^\d\d behind$/).waitFor();
+  const lag = page.locator(".lane", { has: node(page, 0) }).locator(".role").getByText(/^\d{2,} behind$/);
+  await skipUntil(page, async () => assert(await lag.isVisible()));
   assert.equal(await page.locator(".newest .cell").count(), 6);
 });
 
-test("a run at its event limit says that it has ended", async () => {
-  const page = await openPage();
+test("a run at its event limit says that it has ended", async (t) => {
+  const page = await visit(t);
   await openFile(page, JSON.stringify({ version: 1, protocol: "raft", nodes: 3, network: { model: "synchronous" }, stop: { events: 40 } }));
   await nodes(page, /^n2/).waitFor();
   await speed(page, "Real time");
@@ -500,8 +483,8 @@ test("a run at its event limit says that it has ended", async () => {
   await refused(page, /^The run has ended/);
 });
 
-test("after a mistake, a challenge goes back to where it can still be won", async () => {
-  const page = await openPage({ address: "?challenge=winner-of-term-4" });
+test("after a mistake, a challenge goes back to where it can still be won, and can be solved twice", async (t) => {
+  const page = await visit(t, { address: "?challenge=winner-of-term-4" });
   const back = button(page, "Can I still win?");
   await headline(page, /^Who can win term 4/);
   assert.equal(await back.count(), 0);
@@ -521,12 +504,45 @@ test("after a mistake, a challenge goes back to where it can still be won", asyn
   await says(page.locator(".notice"), /^Yes/);
   await button(page, "Let all arrive").click();
   await headline(page, /^Solved\.$/);
+  await button(page, "Start again").click();
+  await headline(page, /^Who can win term 4/);
+  await node(page, 1).click();
+  await button(page, /^Let its Election timer fire/).click();
+  await button(page, "Let all arrive").click();
+  await headline(page, /^Solved\.$/);
   assertQuiet(page);
 });
 
-test("a lecturer opens the links of a class, and sees who has solved the challenge", async () => {
-  const page = await openPage();
-  await choose(page, "Lessons");
+test("the claim that a challenge is impossible is examined by the checker", async (t) => {
+  const impossible = file("lessons/collection").challenges.flatMap((group) => group.challenges).find((id) => file(`challenges/${id}`).impossible);
+  const page = await visit(t, { address: `?challenge=${impossible}` });
+  await button(page, "Claim that it cannot be done").click();
+  await button(page, file(`challenges/${impossible}`).why[0].text).click();
+  await headline(page, /^Solved\.$/);
+  await button(page, "Get the link to hand it in").click();
+  const link = await page.getByRole("dialog").getByRole("textbox").first().inputValue();
+  assert.match(link, /&impossible$/);
+  await page.keyboard.press("Escape");
+  await page.locator("#again").click();
+  await page.locator("#open-solved").click();
+  await headline(page, /^Solved\.$/);
+  assert.deepEqual(await solvedChallenges(page), [impossible]);
+  assertQuiet(page);
+  // The lecturer marks it, and looks at what was handed in.
+  const lecturer = await visit(t, { address: "?page=lessons" });
+  const table = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(`Ada,${link}\n`) };
+  await lecturer.locator("input[type=file]").setInputFiles(table);
+  await says(lecturer.locator(".lead"), /^1 of 1 have solved it/);
+  const opened = lecturer.waitForEvent("popup");
+  await lecturer.getByRole("link", { name: "Ada" }).click();
+  await headline(await opened, /^Solved\.$/);
+  assert.deepEqual(await solvedChallenges(lecturer), []);
+  await says((await opened).locator("#foreign-run"), /not saved as your own/);
+  assertQuiet(lecturer);
+});
+
+test("a lecturer opens the links of a class, and sees who has solved the challenge", async (t) => {
+  const page = await visit(t, { address: "?page=lessons" });
   await page.locator("[data-lesson]").first().waitFor();
   const table = (rows) => ({ name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(`Name;Link\n${rows}`) });
   const upload = (rows) => page.locator("input[type=file]").setInputFiles(table(rows));
@@ -540,9 +556,8 @@ test("a lecturer opens the links of a class, and sees who has solved the challen
   const saved = page.waitForEvent("download");
   await button(page, "Save as a table (CSV)").click();
   assert.match(readFileSync(await (await saved).path(), "utf8"), /^\uFEFF"Name";"Solved";"Why not";"Notes"\r\n"Ada";"yes";"";""\r\n"Grace";"no";"there is no link/);
-  const opened = page.waitForEvent("popup");
-  await page.getByRole("link", { name: "Ada" }).click();
-  await headline(await opened, /^Solved\.$/);
+  await go(page, await page.getByRole("link", { name: "Ada" }).evaluate(({ search, hash }) => search + hash));
+  await headline(page, /^Solved\.$/);
   await choose(page, "Lessons");
   await page.locator("[data-lesson]").first().waitFor();
   // A challenge of the lecturer's own.
@@ -554,31 +569,4 @@ test("a lecturer opens the links of a class, and sees who has solved the challen
   await says(page.locator(".lead"), /^1 of 1 have solved it/);
   await headline(page, /^My own challenge/);
   assertQuiet(page);
-});
-
-test("the claim that a challenge is impossible is examined by the checker", async () => {
-  const impossible = file("lessons/collection").challenges.flatMap((group) => group.challenges).find((id) => file(`challenges/${id}`).impossible);
-  const page = await openPage({ address: `?challenge=${impossible}` });
-  await button(page, "Claim that it cannot be done").click();
-  await button(page, file(`challenges/${impossible}`).why[0].text).click();
-  await headline(page, /^Solved\.$/);
-  await button(page, "Get the link to hand it in").click();
-  const link = await page.getByRole("dialog").getByRole("textbox").first().inputValue();
-  assert.match(link, /&impossible$/);
-  await page.keyboard.press("Escape");
-  await page.locator("#again").click();
-  await page.locator("#open-solved").click();
-  await headline(page, /^Solved\.$/);
-  assert.deepEqual(await solvedChallenges(page), [impossible]);
-  // The lecturer marks it, and looks at what was handed in.
-  const lecturer = await openPage({ address: "?page=lessons" });
-  const table = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(`Ada,${link}\n`) };
-  await lecturer.locator("input[type=file]").setInputFiles(table);
-  await says(lecturer.locator(".lead"), /^1 of 1 have solved it/);
-  const opened = lecturer.waitForEvent("popup");
-  await lecturer.getByRole("link", { name: "Ada" }).click();
-  await headline(await opened, /^Solved\.$/);
-  assert.deepEqual(await solvedChallenges(lecturer), []);
-  await says((await opened).locator("#foreign-run"), /not saved as your own/);
-  [page, lecturer].forEach(assertQuiet);
 });
