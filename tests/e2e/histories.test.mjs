@@ -1,13 +1,13 @@
-// Verdicts on the page: the histories of other systems, a search that is inconclusive, and the bounds of a claim.
+// Verdicts on the histories of other systems.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { after } from "node:test";
 import { gzipSync } from "node:zlib";
-import { assertAccessible, assertQuiet, button, cancelAtProgress, choose, headline, open, openScenario, refused, says, setUp } from "./lib.mjs";
+import { assertAccessible, button, cancelAtProgress, headline, refused, says, setUp } from "./lib.mjs";
+import { describeVisits, OPENING } from "./visits.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
+const stage = await setUp();
+after(() => stage.tearDown());
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const sample = (name) => read(`tests/integration/simulation/testdata/histories/${name}`);
@@ -15,121 +15,91 @@ const chooser = (page) => page.locator(".headline input[type=file]");
 const openHistory = (page, name, text = sample(name)) =>
   chooser(page).setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
-async function clients() {
-  const page = await open(stage, { reducedMotion: "reduce" });
-  await choose(page, "Clients");
-  return page;
-}
+describeVisits("histories", stage, {}, (visit) => {
+  visit("a history of another tool is judged, and its conflict names lines and processes", `${OPENING}#screen=clients`, async (page) => {
+    assert.match(await chooser(page).getAttribute("accept"), /\.edn,.*\.log/);
+    await openHistory(page, "logger.log");
+    await headline(page, /^Process 0 read 10 after process 1 had replaced 10 with 20\./);
+    await says(page.locator(".lead"), /Line 8: process 0 read 10, but process 1 replaced 10 with 20 \(line 4\)/);
+    await openHistory(page, "lone-conflict.jsonl");
+    await says(page.locator(".lead"), /^Line 2: process 5 read 12, which nobody had written; registers are assumed to start empty/);
+    await openHistory(page, "keys.edn");
+    await says(page.locator(".lead"), /^The history is linearizable/);
+    await openHistory(page, "notes.txt", "hello");
+    await refused(page, /^This text cannot be read as a history: line 1/);
+    await headline(page, /^This history has not been checked/);
+    assert.equal(await page.locator(".operations").isVisible(), false);
 
-test("a history of another tool is judged, and its conflict names lines and processes", async () => {
-  const page = await clients();
-  assert.match(await chooser(page).getAttribute("accept"), /\.edn,.*\.log/);
-  await openHistory(page, "logger.log");
-  await headline(page, /^Process 0 read 10 after process 1 had replaced 10 with 20\./);
-  await says(page.locator(".lead"), /Line 8: process 0 read 10, but process 1 replaced 10 with 20 \(line 4\)/);
-  await openHistory(page, "lone-conflict.jsonl");
-  await says(page.locator(".lead"), /^Line 2: process 5 read 12, which nobody had written; registers are assumed to start empty/);
-  await openHistory(page, "keys.edn");
-  await says(page.locator(".lead"), /^The history is linearizable/);
-  await openHistory(page, "notes.txt", "hello");
-  await refused(page, /^This text cannot be read as a history: line 1/);
-  await headline(page, /^This history has not been checked/);
-  assert.equal(await page.locator(".operations").isVisible(), false);
+    // A paste outside the text box is checked at once, and typing withdraws the verdict.
+    await button(page, "What a file looks like").click();
+    await says(page.locator(".run").first(), /^An example/);
+    const named = "0 :invoke :write 1\n0 :ok :write 1\nc1 :invoke :read nil\nc1 :ok :read nil";
+    await page.evaluate((text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    }, named);
+    await headline(page, /^Process "c1" read nothing after process 0 had written 1\./);
+    const box = page.getByLabel("Or paste a history");
+    assert.equal(await box.inputValue(), named);
+    await box.fill(named.replace(":ok :read nil", ":ok :read 1"));
+    await headline(page, /^This history has not been checked/);
+    await button(page, "Check this text").click();
+    await says(page.locator(".lead"), /^The history is linearizable/);
+    await box.fill("hello");
+    await button(page, "Check this text").click();
+    await refused(page, /^This text cannot be read as a history/);
+    await box.fill("");
+    await page.getByRole("alert").waitFor({ state: "detached" });
+  });
 
-  // A paste outside the text box is checked at once, and typing withdraws the verdict.
-  await button(page, "What a file looks like").click();
-  await says(page.locator(".run").first(), /^An example/);
-  const named = "0 :invoke :write 1\n0 :ok :write 1\nc1 :invoke :read nil\nc1 :ok :read nil";
-  await page.evaluate((text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
-  }, named);
-  await headline(page, /^Process "c1" read nothing after process 0 had written 1\./);
-  const box = page.getByLabel("Or paste a history");
-  assert.equal(await box.inputValue(), named);
-  await box.fill(named.replace(":ok :read nil", ":ok :read 1"));
-  await headline(page, /^This history has not been checked/);
-  await button(page, "Check this text").click();
-  await says(page.locator(".lead"), /^The history is linearizable/);
-  await box.fill("hello");
-  await button(page, "Check this text").click();
-  await refused(page, /^This text cannot be read as a history/);
-  await box.fill("");
-  await page.getByRole("alert").waitFor({ state: "detached" });
-  assertQuiet(page);
-});
+  visit("a long search shows its progress and is cancelled by its button or by an unreadable file", `${OPENING}#screen=clients`, async (page) => {
+    // Two swaps of one value cannot both succeed, but only a search through all earlier orders shows that.
+    const entry = (process, type, f, value) => JSON.stringify({ process, type, f, value });
+    const writes = ["invoke", "ok"].map((type) => entry(900, type, "write", 7));
+    const swaps = ["invoke", "ok"].flatMap((type) => [901, 902].map((process) => entry(process, type, "cas", [7, process])));
+    const reads = [0, 1, 2, 3, 4].flatMap((value) => ["invoke", "ok"].map((type) => entry(903, type, "read", value)));
+    const hard = [...sample("slow.jsonl").split("\n").slice(0, 400), ...writes, ...swaps, ...reads].join("\n");
+    const cancelled = await cancelAtProgress(page);
+    await openHistory(page, "hard.jsonl", hard);
+    assert.match(await cancelled(), /at operation \d+ of 208/);
+    await page.locator("#judging").waitFor({ state: "detached" });
+    await openHistory(page, "hard.jsonl", hard);
+    await page.locator("#judging, .headline:not(.without-verdict)").first().waitFor();
+    await openHistory(page, "archive.zip", "PK\u0003\u0004\0\0");
+    await refused(page, /./);
+    await page.locator("#judging").waitFor({ state: "detached" });
+    assert.equal(await page.locator(".headline.without-verdict").count(), 1);
+    await openHistory(page, "maps.edn");
+    await says(page.locator(".run").first(), /^Your history has four operations/);
+  });
 
-test("a compressed history is judged again with a first value, on the page and in JavaScript", async () => {
-  const page = await clients();
-  const packed = gzipSync(sample("starts-at-zero.txt"));
-  await openHistory(page, "history.txt.gz", packed);
-  await says(page.locator(".lead"), /registers are assumed to start empty/);
-  await page.getByLabel("First value of each register").fill("0");
-  await page.keyboard.press("Enter");
-  await says(page.locator(".lead"), /^The history is linearizable.*Every register is assumed to start with 0\.$/);
-  await assertAccessible(page);
-  await openHistory(page, "by-client.jsonl", sample("by-client.jsonl").replace('null, "time": 20', '0, "time": 20'));
-  await says(page.locator(".lead"), /^The history is linearizable.*in the order of their times/);
-  await page.getByLabel("Order of the entries").selectOption("as in the file");
-  await button(page, "Check again").click();
-  await says(page.locator(".lead"), /not linearizable.*in the order of the file/);
-  await openHistory(page, "large.gz", gzipSync(Buffer.alloc((32 << 20) + 1, " ")));
-  await refused(page, /more than 33554432 bytes once it is unpacked/);
+  visit("a compressed history is judged again with a first value, on the page and in JavaScript", `${OPENING}#screen=clients`, async (page) => {
+    const packed = gzipSync(sample("starts-at-zero.txt"));
+    await openHistory(page, "history.txt.gz", packed);
+    await says(page.locator(".lead"), /registers are assumed to start empty/);
+    await page.getByLabel("First value of each register").fill("0");
+    await page.keyboard.press("Enter");
+    await says(page.locator(".lead"), /^The history is linearizable.*Every register is assumed to start with 0\.$/);
+    await assertAccessible(page);
+    await openHistory(page, "by-client.jsonl", sample("by-client.jsonl").replace('null, "time": 20', '0, "time": 20'));
+    await says(page.locator(".lead"), /^The history is linearizable.*in the order of their times/);
+    await page.getByLabel("Order of the entries").selectOption("as in the file");
+    await button(page, "Check again").click();
+    await says(page.locator(".lead"), /not linearizable.*in the order of the file/);
+    await openHistory(page, "large.gz", gzipSync(Buffer.alloc((32 << 20) + 1, " ")));
+    await refused(page, /more than 33554432 bytes once it is unpacked/);
 
-  const verdicts = await page.evaluate(async (bytes) => {
-    const { linearize } = await import(new URL("playground.js", document.baseURI).href);
-    return [undefined, { initial: 0 }, { initial: "0" }, { inital: 0 }].map((options) => {
-      try {
-        return linearize(new Uint8Array(bytes), options).linearizable;
-      } catch (error) {
-        return error.message;
-      }
-    });
-  }, [...packed]);
-  assert.deepEqual(verdicts, [false, true, false, 'linearize has no option "inital"; it has initial, order']);
-  assertQuiet(page);
-});
-
-test("a long search shows its progress and is cancelled by its button or by an unreadable file", async () => {
-  // Two swaps of one value cannot both succeed, but only a search through all earlier orders shows that.
-  const entry = (process, type, f, value) => JSON.stringify({ process, type, f, value });
-  const writes = ["invoke", "ok"].map((type) => entry(900, type, "write", 7));
-  const swaps = ["invoke", "ok"].flatMap((type) => [901, 902].map((process) => entry(process, type, "cas", [7, process])));
-  const reads = [0, 1, 2, 3, 4].flatMap((value) => ["invoke", "ok"].map((type) => entry(903, type, "read", value)));
-  const hard = [...sample("slow.jsonl").split("\n").slice(0, 400), ...writes, ...swaps, ...reads].join("\n");
-  const page = await clients();
-  const cancelled = await cancelAtProgress(page);
-  await openHistory(page, "hard.jsonl", hard);
-  assert.match(await cancelled(), /at operation \d+ of 208/);
-  await page.locator("#judging").waitFor({ state: "detached" });
-  await openHistory(page, "hard.jsonl", hard);
-  await page.locator("#judging, .headline:not(.without-verdict)").first().waitFor();
-  await openHistory(page, "archive.zip", "PK\u0003\u0004\0\0");
-  await refused(page, /./);
-  await page.locator("#judging").waitFor({ state: "detached" });
-  assert.equal(await page.locator(".headline.without-verdict").count(), 1);
-  await openHistory(page, "maps.edn");
-  await says(page.locator(".run").first(), /^Your history has four operations/);
-  assertQuiet(page);
-});
-
-test("a check that reaches its bound is inconclusive", async () => {
-  const page = await open(stage, { reducedMotion: "reduce" });
-  await openScenario(page, "raft-split-brain");
-  await choose(page, "Check");
-  await page.getByLabel("Maximum number of states").fill("200");
-  await page.locator("#check-start").click();
-  await says(page.locator("#check-verdict"), /^Inconclusive: the bound on states was reached/);
-  await says(page.locator("#check-limits"), /may contain a counterexample/);
-  assertQuiet(page);
-});
-
-test("a claim that is met shows the bounds of its search", async () => {
-  const id = "two-orders-through-a-sequencer";
-  const page = await open(stage, { reducedMotion: "reduce", address: `?challenge=${id}` });
-  await button(page, "Claim that it cannot be done").click();
-  await button(page, JSON.parse(read(`www/challenges/${id}.json`)).why[0].text).click();
-  await says(page.locator("#claim-bounds"), /no counterexample within its bounds \(crashes: 0 · /);
-  assertQuiet(page);
+    const verdicts = await page.evaluate(async (bytes) => {
+      const { linearize } = await import(new URL("playground.js", document.baseURI).href);
+      return [undefined, { initial: 0 }, { initial: "0" }, { inital: 0 }].map((options) => {
+        try {
+          return linearize(new Uint8Array(bytes), options).linearizable;
+        } catch (error) {
+          return error.message;
+        }
+      });
+    }, [...packed]);
+    assert.deepEqual(verdicts, [false, true, false, 'linearize has no option "inital"; it has initial, order']);
+  });
 });

@@ -1,15 +1,15 @@
 // Where the visitor is the network, tasks can be done in the picture alone: with a finger on a phone, or with keys.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { assertAccessible, assertQuiet, button, choose, details, drawn, headline, node, open, press, setUp, until } from "./lib.mjs";
 import { textFaults } from "./text-faults.mjs";
+import { describeVisits } from "./visits.mjs";
 
-let stage;
-before(async () => (stage = await setUp()));
-after(() => stage?.tearDown());
+const stage = await setUp();
+after(() => stage.tearDown());
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: "reduce" };
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const LESSON = "?lesson=the-answer-came-first&step=3";
 
 const inbox = (page, to) => page.locator(`.lane:has(#node-${to})`);
@@ -33,35 +33,54 @@ async function deliver(page, { kind = "", from, to, skip = 0 }) {
   await drawn(page);
 }
 
-test("the first lesson is done on a phone with three taps", async () => {
-  const page = await open(stage, { ...PHONE, address: LESSON });
-  await inbox(page, 3).locator(".letter").nth(2).waitFor();
-  await assertAccessible(page);
-  for (const from of [2, 1, 0]) await deliver(page, { kind: "Data", from, to: 3 });
-  assert.deepEqual(await delivered(page, 3), ["OK", "4", "2+2?"]);
-  assert.equal(await page.locator(".tasks .done").count(), 2);
-  assertQuiet(page);
-  await page.context().close();
-});
-
-for (const id of ["two-nodes-two-orders", "second-message-first", "red-first-blue-chosen"]) {
-  test(`the challenge ${id} is solved on a phone in the picture alone`, async () => {
-    const { solution } = JSON.parse(readFileSync(new URL(`../../www/challenges/${id}.json`, import.meta.url), "utf8"));
-    const page = await open(stage, { ...PHONE, address: `?challenge=${id}` });
-    for (const step of solution) {
-      if (step.do === "deliver") await deliver(page, step.match);
-      const left = page.locator(".inbox .letter");
-      while (step.do === "settle" && (await left.count()) > 0) {
-        const [, from, to] = (await left.first().getAttribute("title")).match(/from n(\d) to n(\d)/);
-        await deliver(page, { from, to });
-      }
-    }
-    await headline(page, /Solved/);
-    assert.equal(await details(page).count(), 0);
-    assertQuiet(page);
-    await page.context().close();
-  });
+/** Delivers messages until none is left. A script clicks all but the first, because a finger would only repeat that tap. */
+async function deliverAll(page) {
+  const left = page.locator(".inbox .letter");
+  if ((await left.count()) === 0) return;
+  const [, from, to] = (await left.first().getAttribute("title")).match(/from n(\d) to n(\d)/);
+  await deliver(page, { from, to });
+  while ((await left.count()) > 0) {
+    await left.first().dispatchEvent("click");
+    await drawn(page, 1);
+  }
 }
+
+describeVisits("with a finger", stage, PHONE, (visit) => {
+  visit("the first lesson is done with three taps", LESSON, async (page) => {
+    await inbox(page, 3).locator(".letter").nth(2).waitFor();
+    await assertAccessible(page);
+    for (const from of [2, 1, 0]) await deliver(page, { kind: "Data", from, to: 3 });
+    assert.deepEqual(await delivered(page, 3), ["OK", "4", "2+2?"]);
+    assert.equal(await page.locator(".tasks .done").count(), 2);
+  });
+
+  for (const id of ["two-nodes-two-orders", "second-message-first", "red-first-blue-chosen"]) {
+    visit(`the challenge ${id} is solved in the picture alone`, `?challenge=${id}`, async (page) => {
+      const { solution } = JSON.parse(readFileSync(new URL(`../../www/challenges/${id}.json`, import.meta.url), "utf8"));
+      for (const step of solution) {
+        if (step.do === "deliver") await deliver(page, step.match);
+        if (step.do === "settle") await deliverAll(page);
+      }
+      await headline(page, /Solved/);
+      assert.equal(await details(page).count(), 0);
+    });
+  }
+
+  for (const viewport of [PHONE.viewport, { width: 800, height: 580 }, { width: 1000, height: 700 }]) {
+    visit(`at ${viewport.width} px, details never cover the rows, and an empty list of messages closes`, { address: LESSON, viewport }, async (page) => {
+      await inbox(page, 3).locator(".letter").first().waitFor();
+      await choose(page, "Messages in flight");
+      await until(page, () => {
+        const [rows, panel] = [".board", ".details"].map((it) => document.querySelector(it)?.getBoundingClientRect());
+        return panel && rows.top >= -1 && (rows.bottom <= panel.top || rows.right <= panel.left);
+      });
+      for (let left = 3; left > 0; left -= 1) {
+        await button(details(page), /^Deliver it now/).nth(left - 1).click();
+      }
+      await details(page).waitFor({ state: "detached" });
+    });
+  }
+});
 
 test("keys deliver and drop messages, and the focus stays in the row", async () => {
   const page = await open(stage, { reducedMotion: "reduce", address: LESSON });
@@ -90,22 +109,4 @@ test("keys deliver and drop messages, and the focus stays in the row", async () 
   assert.match(await focused(), /^n3/);
   assertQuiet(page);
   await page.context().close();
-});
-
-test("details never cover the rows, and the list of messages closes when it is empty", async () => {
-  for (const viewport of [PHONE.viewport, { width: 800, height: 580 }, { width: 1000, height: 700 }]) {
-    const page = await open(stage, { ...PHONE, viewport, address: LESSON });
-    await inbox(page, 3).locator(".letter").first().waitFor();
-    await choose(page, "Messages in flight");
-    await until(page, () => {
-      const [rows, panel] = [".board", ".details"].map((it) => document.querySelector(it)?.getBoundingClientRect());
-      return panel && rows.top >= -1 && (rows.bottom <= panel.top || rows.right <= panel.left);
-    });
-    for (let left = 3; left > 0; left -= 1) {
-      await button(details(page), /^Deliver it now/).nth(left - 1).click();
-    }
-    await details(page).waitFor({ state: "detached" });
-    assertQuiet(page);
-    await page.context().close();
-  }
 });
