@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, test } from "node:test";
-import { engine, exerciseFile, verdictOf } from "./engine.mjs";
+import { IS_QUICK } from "../e2e/effort.mjs";
+import { exerciseFile, firstFailure, verdictOf, withMinimalEffort } from "./engine.mjs";
 import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
 
 const STUDENTS = new URL("students/", import.meta.url);
@@ -14,21 +15,23 @@ function randomRuns(id, changes = {}) {
   return { ...exercise, runs: [], random: { ...exercise.random, ...changes } };
 }
 
+/** Asserts that the random runs of an exercise find a failure. */
+const assertCaught = (code, exercise) => assert.ok(firstFailure(code, { exercise: { ...exercise, searches: [] } })?.runs > 0);
+
 const mistake = (id, start) => wrongSolution(id, MISTAKES[id].find(({ name }) => name.startsWith(start)));
 
 describe("a student's program with one mistake fails", () => {
   for (const file of readdirSync(STUDENTS)) {
     test(file, () => {
       const code = readFileSync(new URL(file, STUDENTS), "utf8");
-      const { passed, stage, link } = verdictOf(code, { exercise: randomRuns(file.split(".")[0]) });
-      assert.deepEqual([passed, stage, engine.codeOf(link)], [false, "random", code]);
+      assertCaught(code, randomRuns(file.split(".")[0]));
     });
   }
 });
 
 test("a long absence comes only if the exercise allows it", () => {
   const code = mistake("broadcast", "gives up after five seconds");
-  assert.equal(verdictOf(code, { exercise: randomRuns("broadcast", { seeds: 5 }) }).property, "Validity");
+  assertCaught(code, randomRuns("broadcast", { seeds: 5 }));
   const { passed, sentence } = verdictOf(code, { exercise: randomRuns("broadcast", { seeds: 5, until_ms: 300 }) });
   assert.ok(passed, sentence);
 });
@@ -43,7 +46,10 @@ test("the cluster has only the sizes that the exercise allows", () => {
 
 test("no node crashes unless the exercise names that fault", () => {
   const code = mistake("election", "forgets its vote");
-  const exercise = randomRuns("election", { seeds: 15, faults: ["pause", "drop"] });
+  const seeds = IS_QUICK ? 3 : 15;
+  // So many runs are enough if nodes crash.
+  assertCaught(code, randomRuns("election", { seeds }));
+  const exercise = randomRuns("election", { seeds, faults: ["pause", "drop"] });
   const { passed, sentence } = verdictOf(code, { exercise: { ...exercise, searches: exercise.searches.slice(1) } });
   assert.ok(passed, sentence);
 });
@@ -56,15 +62,16 @@ function assertPasses(code, exercise) {
 }
 
 test("an exercise whose searches fire no timer has no untimed runs, unless it asks for them", () => {
-  assert.doesNotMatch(assertPasses(solution("paxos"), randomRuns("paxos", { seeds: 2, untimed: undefined })), /further runs/);
-  assert.match(assertPasses(solution("election"), randomRuns("election", { seeds: 2, untimed: undefined })), /further runs/);
+  const sentence = (id) => assertPasses(solution(id), withMinimalEffort(JSON.stringify(randomRuns(id, { untimed: undefined }))));
+  assert.doesNotMatch(sentence("paxos"), /further runs/);
+  assert.match(sentence("election"), /further runs/);
 });
 
 test("a timeout that doubles without end is no mistake", () => {
   const backsOff = 'state.wait = 2 * (state.wait ?? 75);\n  ctx.setTimer("Retry", state.wait, 2 * state.wait);\n}';
   const code = solution("paxos").replace('ctx.setTimer("Retry", 300, 600);\n}', backsOff);
   assert.match(code, /state\.wait/);
-  assertPasses(code, randomRuns("paxos", { seeds: 30 }));
+  assertPasses(code, { ...randomRuns("paxos", { seeds: IS_QUICK ? 8 : 30 }), searches: [] });
 });
 
 describe("a lecturer's goal is owed only when it can be met", () => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { install } from "../e2e/npm.mjs";
-import { engine, exerciseFile, verdictOf, withFewSeeds } from "./engine.mjs";
+import { engine, exerciseFile, verdictOf, withMinimalEffort } from "./engine.mjs";
 import { blocks } from "./guide.mjs";
 import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
 
@@ -17,11 +17,12 @@ const WRONG = wrongSolution("broadcast", MISTAKES.broadcast[0]);
 const exercise = exerciseFile("broadcast.json");
 write("right.js", RIGHT);
 write("wrong.js", WRONG);
-write("quick.json", JSON.stringify(withFewSeeds(exercise)));
+write("quick.json", JSON.stringify(withMinimalEffort(exercise)));
 
-test("a pass says what was tried", () => {
-  const { status, stdout } = command("exercise", "broadcast", "right.js");
+test("a pass says what was tried, and how far a search came", () => {
+  const { status, stdout } = command("exercise", "quick.json", "right.js");
   assert.match(stdout, /^Passed\.\n.*does not prove.*\n {2}Fixed runs: \d+\.\n {2}Random runs: \d+ on 3 to 5 nodes.*\n {2}Search.*crashes: 0/);
+  assert.match(stdout, /the first 5 states/);
   assert.equal(status, 0);
 });
 
@@ -44,13 +45,6 @@ test("a long run is printed with its times, and without its repeated steps", () 
   const { stdout } = command("exercise", "raft-log", "idle.js");
   assert.match(stdout, /^ +\d+\. +\d+ ms {2}n\d receives Append[^]*^\d+ steps are left out/m);
   assert.ok(stdout.split("\n").length < 110);
-});
-
-test("a pass says how far a search came", () => {
-  const lab = withFewSeeds(exercise);
-  lab.searches[0].bounds.states = 5;
-  write("short.json", JSON.stringify(lab));
-  assert.match(command("exercise", "short.json", "right.js").stdout, /^Passed\.\n[^]*the first 5 states/);
 });
 
 test("`run` plays a scenario file to its end, and tells a failing handler", () => {
