@@ -6,7 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { assertQuiet, button, choose, closePages, eventually, launch, open, refused, says, serve, until } from "./lib.mjs";
+import { navigate } from "./homework.mjs";
+import { assertAccessible, assertQuiet, button, choose, closePages, eventually, headline, launch, open, refused, says, serve, until } from "./lib.mjs";
 import { replaceParts } from "./parts.mjs";
 import { DIST } from "./server.mjs";
 
@@ -26,7 +27,9 @@ before(async () => {
   // A comment in the bindings makes it another build.
   const bindings = join(NEXT, "consensus-playground.js");
   writeFileSync(bindings, `// next\n${readFileSync(bindings, "utf8")}`);
-  execFileSync(process.execPath, [fileURLToPath(new URL("../../tools/bundler/build.mjs", import.meta.url)), NEXT]);
+  // The debug profile only spares the single file its best compression: the parts of the program exist already.
+  const env = { ...process.env, TRUNK_PROFILE: "debug" };
+  execFileSync(process.execPath, [fileURLToPath(new URL("../../tools/bundler/build.mjs", import.meta.url)), NEXT], { env });
   retitle(NEXT, "Of the next build");
 });
 after(async () => {
@@ -49,6 +52,21 @@ const running = (page) => page.evaluate(() => new URL(document.getElementById("b
 const stored = (page) => page.evaluate(async () => (await caches.keys()).map((name) => name.split(" ").at(-1)));
 const fetches = (page, name) => page.evaluate((name) => window.playgroundFiles.file(name).then(({ ok }) => ok, String), name);
 
+/** Gives a lesson or a challenge on the host the title "Edited". */
+function edit({ folder }, name) {
+  const path = join(folder, name);
+  writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), title: "Edited" }));
+}
+
+/** Opens the first exercise, and returns the sentence that says why the workbench cannot start. */
+async function workbenchError(page) {
+  await navigate(page, "?page=exercises");
+  await page.locator(".ways a").first().click();
+  const sentence = await says(page.getByRole("alert"), /^The workbench cannot start\./);
+  await headline(page, /cannot be opened/);
+  return sentence;
+}
+
 test("after one visit the page works offline, also after a new deployment, and has fetched no large extra", async (t) => {
   const site = await hosted(t, { cache: true });
   writeFileSync(join(site.folder, "own.json"), "{}");
@@ -66,40 +84,55 @@ test("after one visit the page works offline, also after a new deployment, and h
   await eventually(async () => assert.deepEqual(await stored(page), [buildOf(NEXT)]));
   assertQuiet(page);
 
+  const lesson = "lessons/why-consensus.json";
+  const devtools = await page.context().newCDPSession(page);
+  edit(site, lesson);
+  // The host lets the browser keep the earlier text for ten minutes.
+  await devtools.send("Network.clearBrowserCache");
+  assert.equal(await fetches(page, lesson), true);
+  const copy = (name) => caches.match(name, { ignoreSearch: true }).then((response) => response.text());
+  await eventually(async () => assert((await page.evaluate(copy, lesson)).includes("Edited")));
+
   await site.host.close();
-  await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
+  await devtools.send("Network.clearBrowserCache");
   await page.goto(`${site.host.url}?offline`);
   await choose(page, "Lessons");
   await page.getByText("Going deeper").click();
   await page.getByText("Of the next build").waitFor();
-  await page.locator("[data-lesson]").first().click();
+  await page.locator("[data-lesson=why-consensus]").click();
   await page.locator("#next-step").waitFor();
+  await eventually(async () => assert.match(await page.title(), /^Edited/, "the host's owner has edited the lesson since the first visit"));
   assert.equal(await fetches(page, "own.json"), true, "what was used once stays available");
   assert.match(await fetches(page, "consensus-playground.html"), /could not be loaded/);
-});
 
-test("a lesson that the host's owner edits after the first visit is also the one that opens offline", async (t) => {
-  const site = await hosted(t);
-  const page = await open(site, { serviceWorkers: "allow", reducedMotion: "reduce" });
-  await until(page, () => navigator.serviceWorker.controller);
-  retitle(site.folder, "Edited");
-  assert.equal(await fetches(page, COLLECTION), true);
-  const copy = (name) => caches.match(name, { ignoreSearch: true }).then((response) => response.text());
-  await eventually(async () => assert((await page.evaluate(copy, COLLECTION)).includes("Edited")));
-  await site.host.close();
-  await choose(page, "Lessons");
-  await page.getByText("Going deeper").click();
-  await page.getByText("Edited", { exact: true }).waitFor();
+  await t.test("it shows the licence notices, although they were never opened before", async () => {
+    await navigate(page, "?protocol=raft");
+    await choose(page, "More");
+    await button(page, "Licences").click();
+    const shown = page.getByRole("region", { name: "Licences" });
+    assert((await shown.textContent()) === readFileSync(join(NEXT, "licences.txt"), "utf8"));
+    await assertAccessible(page);
+    await button(page, "Licences").click();
+    await shown.waitFor({ state: "detached" });
+    await page.keyboard.press("Escape");
+  });
+
+  await t.test("Build says that the site is unreachable, although the browser has a network", async () => {
+    assert.match(await workbenchError(page), /You are offline or the site is down/);
+    assert.match(page.url(), /[?&]workbench=/, "a reload tries the same exercise");
+  });
 });
 
 test("the lists, the search and the screens show a lesson and a challenge as the host's owner has edited them", async (t) => {
   const site = await hosted(t);
-  const edit = (name) => {
-    const path = join(site.folder, name);
-    writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, "utf8")), title: "Edited" }));
-  };
-  ["lessons/why-consensus.json", "challenges/unseat-a-leader.json"].forEach(edit);
-  const page = await open(site, { address: "?page=lessons", reducedMotion: "reduce" });
+  for (const name of ["lessons/why-consensus.json", "challenges/unseat-a-leader.json"]) edit(site, name);
+  const read = (name) => readFileSync(join(site.folder, name), "utf8");
+  writeFileSync(join(site.folder, "lessons/ours.json"), JSON.stringify({ ...JSON.parse(read("lessons/slow-or-dead.json")), title: "Ours" }));
+  writeFileSync(join(site.folder, COLLECTION), read(COLLECTION).replace('"slow-or-dead"', '"ours"'));
+
+  const page = await open(site, { address: "?lesson=slow-or-dead", reducedMotion: "reduce" });
+  await eventually(async () => assert.match(await page.title(), /^Ours/, "a lesson under another name replaces the shipped one with its id"));
+  await navigate(page, "?page=lessons");
   await page.locator("[data-lesson=why-consensus]").getByText("Edited").waitFor();
   await page.locator("[data-lesson=why-consensus]").click();
   await until(page, () => document.title.startsWith("Edited"));
@@ -109,18 +142,9 @@ test("the lists, the search and the screens show a lesson and a challenge as the
   await choose(page, "Challenges");
   await page.locator("[data-challenge=unseat-a-leader]").click();
   await until(page, () => document.title.startsWith("Edited"));
-  await page.goto(`${site.host.url}?page=search&q=edited`);
+  await navigate(page, "?page=search&q=edited");
   for (const kind of ["lesson", "challenge"]) await page.locator(`.hit[href*="${kind}="] b`).getByText("Edited").first().waitFor();
   assertQuiet(page);
-});
-
-test("a lesson that the host's owner lists under another name opens in place of the shipped one with its id", async (t) => {
-  const site = await hosted(t);
-  const read = (name) => readFileSync(join(site.folder, name), "utf8");
-  writeFileSync(join(site.folder, "lessons/ours.json"), JSON.stringify({ ...JSON.parse(read("lessons/why-consensus.json")), title: "Ours" }));
-  writeFileSync(join(site.folder, COLLECTION), read(COLLECTION).replace('"why-consensus"', '"ours"'));
-  const page = await open(site, { address: "?lesson=why-consensus", reducedMotion: "reduce" });
-  await until(page, () => document.title.startsWith("Ours"));
 });
 
 test("an open page takes a file that the host's owner has edited, and refuses those of the next build", async (t) => {
@@ -197,7 +221,13 @@ test("a host may have a strict policy of its own, send the program under any typ
   const strict = { "Content-Security-Policy": "default-src 'self' data: 'wasm-unsafe-eval'" };
   const site = await hosted(t, { headers: (path) => ({ ...strict, ...headers(path) }) });
   appendFileSync(join(site.folder, "style.css"), "h1 { color: red }");
-  await started(await open(site));
+  const page = await open(site, { reducedMotion: "reduce" });
+  await started(page);
+
+  await t.test("Build blames no network for a file that the host lacks", async () => {
+    rmSync(join(site.folder, "editor.js"));
+    assert.doesNotMatch(await workbenchError(page), /offline/);
+  });
 });
 
 test("the styles have no text-decoration with several values, which WebKit drops", () => {
