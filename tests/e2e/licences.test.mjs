@@ -1,16 +1,13 @@
-// Every download carries the notices of all that it includes, and the page shows them.
+// The notices cover all that the site and the command line include. The tests of each download check that it carries them.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
-import { unzipSync } from "fflate";
+import { after, test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { filesIn } from "../../tools/bundler/folder.mjs";
 import { packageNotice } from "../../tools/bundler/licences/packages.mjs";
-import { assertAccessible, assertQuiet, button, choose, open, serve, setUp, until } from "./lib.mjs";
-import { install } from "./npm.mjs";
 import { DIST } from "./server.mjs";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
@@ -18,15 +15,7 @@ const folder = mkdtempSync(join(tmpdir(), "licences-"));
 const SITE = readFileSync(join(DIST, "licences.txt"), "utf8");
 const run = (program, ...words) => execFileSync(program, words, { cwd: ROOT, encoding: "utf8" });
 
-let stage;
-before(async () => {
-  stage = await setUp();
-  run(process.execPath, "tools/bundler/package.mjs", DIST, folder);
-});
-after(async () => {
-  await stage?.tearDown();
-  rmSync(folder, { recursive: true });
-});
+after(() => rmSync(folder, { recursive: true }));
 
 const TERMS = /Permission is (hereby )?granted|Permission to use|Redistribution and use|Apache License|public domain/i;
 
@@ -84,17 +73,9 @@ test("a package without a licence file gets the standard texts, or stops the bui
   assert.deepEqual(under("BSD-3-Clause"), ["own", "included"]);
 });
 
-test("the archive of the site and the npm package carry the site's notices", (t) => {
-  const archive = unzipSync(readFileSync(join(folder, "consensus-playground-site.zip")));
-  assert(Buffer.from(archive["consensus-playground/licences.txt"]).toString() === SITE);
-  const installed = install();
-  t.after(installed.remove);
-  assert(readFileSync(join(installed.folder, "node_modules/consensus-playground/site/licences.txt"), "utf8") === SITE);
-});
-
 test("an archive of the command line has a notice for each crate that the release links", () => {
   const workflow = readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8");
-  const [, built] = workflow.match(/cargo install .*--features (\S+)/);
+  const [, built] = workflow.match(/cargo (?:build|install) .*--features (\S+)/);
   const [, script, features] = workflow.match(/node (\S+cli\.mjs) "\$NAME" (.*)/);
   const archive = join(folder, "consensus");
   run(process.execPath, script, archive, ...features.split(" "));
@@ -105,30 +86,4 @@ test("an archive of the command line has a notice for each crate that the releas
   assert.deepEqual(withoutNotice(notices, [...linked, "Rust standard library"]), []);
   assert.match(notice(notices, "libmimalloc-sys"), /Microsoft/, "the C library inside the crate");
   assert.match(notice(notices, "dejavu"), /Bitstream/, "the fonts inside the crate");
-});
-
-async function assertShowsNotices(page) {
-  await choose(page, "More");
-  await button(page, "Licences").click();
-  const shown = page.getByRole("region", { name: "Licences" });
-  assert((await shown.textContent()) === SITE);
-  await assertAccessible(page);
-  await button(page, "Licences").click();
-  await shown.waitFor({ state: "detached" });
-}
-
-test("the page shows the notices offline, although they were never opened before", async (t) => {
-  const host = await serve({});
-  t.after(() => host.close());
-  const page = await open({ ...stage, host }, { serviceWorkers: "allow", reducedMotion: "reduce" });
-  await until(page, () => navigator.serviceWorker.controller);
-  await host.close();
-  await assertShowsNotices(page);
-});
-
-test("the single file shows the notices from a disk", async () => {
-  const url = pathToFileURL(join(folder, "consensus-playground.html")).href;
-  const page = await open(stage, { url, offline: true, reducedMotion: "reduce" });
-  await assertShowsNotices(page);
-  assertQuiet(page);
 });
