@@ -32,6 +32,8 @@ async function readOpening(page) {
 export async function go(page, address) {
   const isOpening = address.startsWith(OPENING);
   const target = isOpening ? opening.link + address.slice(OPENING.length).replace("#", "&") : address;
+  // A dialog that both addresses name would stay open, and keep what was typed into it.
+  if ((await page.locator("dialog[open]").count()) > 0) await press(page, "Escape");
   await page.evaluate(async (address) => {
     document.activeElement.blur();
     scrollTo(0, 0);
