@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { describe, test } from "node:test";
 import { IS_QUICK, sample } from "../e2e/effort.mjs";
-import { engine, exerciseFile, INDEX, verdictOf, withFewSeeds } from "./engine.mjs";
+import { engine, exerciseFile, firstFailure, INDEX, verdictOf, withFewSeeds, withMinimalEffort } from "./engine.mjs";
 import { MISTAKES, solution, wrongSolution } from "./mistakes.mjs";
 import { harmless } from "./mutation/harmless.mjs";
 import { mutantsOf } from "./mutation/mutants.mjs";
@@ -11,6 +11,9 @@ import { STYLES } from "./styles.mjs";
 
 /** The quick part of mutation testing grades one mutant in this many. `mutation/run.mjs` grades all. */
 const SAMPLE = 8;
+
+/** Returns the exercise that a further correct solution has to pass. The reference solution gets more. */
+const forVariant = (exercise) => (IS_QUICK ? withMinimalEffort(exercise, 500) : withFewSeeds(exercise));
 
 /** Asserts that a verdict is a failure, and that its link replays it. */
 function assertFails(verdict, code, reason) {
@@ -74,7 +77,7 @@ for (const { id, title, file } of INDEX.exercises) {
 
     for (const style of sample(STYLES[id] ?? [])) {
       test(`a solution that ${style.name} passes`, () => {
-        const { passed, sentence } = verdictOf(wrongSolution(id, style), { exercise: withFewSeeds(exercise) });
+        const { passed, sentence } = verdictOf(wrongSolution(id, style), { exercise: forVariant(exercise) });
         assert.ok(passed, sentence);
       });
     }
@@ -84,7 +87,7 @@ for (const { id, title, file } of INDEX.exercises) {
       assert.deepEqual(listed.filter((name) => !mutants.some((mutant) => mutant.name === name)), []);
       const tried = mutants.filter(({ name }) => !listed.includes(name)).filter((_, i) => i % SAMPLE === 0);
       assert.ok(tried.length >= 2);
-      assert.deepEqual(tried.filter(({ code }) => verdictOf(code, { exercise }).passed).map(({ name }) => name), []);
+      assert.deepEqual(tried.filter(({ code }) => !firstFailure(code, { exercise })).map(({ name }) => name), []);
     });
   });
 }
@@ -92,7 +95,7 @@ for (const { id, title, file } of INDEX.exercises) {
 test("a broadcast that falls silent with its last acknowledgement passes", () => {
   const code = solution("broadcast").replace(/^ +return;$/m, 'if (state.unacknowledged.length === 0) ctx.cancelTimer("Resend");\n$&');
   assert.match(code, /cancelTimer/);
-  const { passed, sentence } = verdictOf(code, { exercise: withFewSeeds(exerciseFile("broadcast.json")) });
+  const { passed, sentence } = verdictOf(code, { exercise: forVariant(exerciseFile("broadcast.json")) });
   assert.ok(passed, sentence);
 });
 

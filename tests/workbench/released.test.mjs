@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { engine, verdictOf, withFewSeeds } from "./engine.mjs";
+import { engine, verdictOf, withMinimalEffort } from "./engine.mjs";
 import { solution } from "./mistakes.mjs";
 
 for (const id of ["broadcast", "primary-backup", "election"]) {
@@ -10,7 +10,7 @@ for (const id of ["broadcast", "primary-backup", "election"]) {
     const exercise = readFileSync(new URL(`../released/84d26dc/exercises/${id}.json`, import.meta.url), "utf8");
     const starter = verdictOf(JSON.parse(exercise).starter.join("\n"), { exercise });
     assert(!starter.passed && starter.stage !== "load", starter.sentence);
-    const solved = verdictOf(solution(id), { exercise: withFewSeeds(exercise) });
+    const solved = verdictOf(solution(id), { exercise: withMinimalEffort(exercise, 500) });
     assert(solved.passed, solved.sentence);
   });
 }
