@@ -62,16 +62,16 @@ jobs:
       - uses: ./.github/actions/set-up
         with:
           key: ${{ matrix.name }}
-      - run: cargo install --locked --path crates/cli --features png --root installed
+      - run: cargo build --locked --release --package consensus-cli --features png
       - name: Check that it gives a golden hash
         run: |
           hash=$(awk '$2 == "raft-split-brain" { print $5 }' tests/support/testdata/golden.txt | tr -d '\r')
-          installed/bin/consensus run raft-split-brain > report.json
+          target/release/consensus run raft-split-brain > report.json
           grep "\"trace_hash\": \"$hash\"" report.json
       - name: Pack it
         run: |
           mkdir "$NAME" download
-          cp installed/bin/* "$NAME"
+          if [ "$RUNNER_OS" = Windows ]; then cp target/release/consensus.exe "$NAME"; else cp target/release/consensus "$NAME"; fi
           node tools/bundler/licences/cli.mjs "$NAME" png
           if [ "$RUNNER_OS" = Windows ]; then 7z a "download/$NAME.zip" "$NAME"; else tar -czf "download/$NAME.tar.gz" "$NAME"; fi
       - uses: actions/upload-artifact@v7
