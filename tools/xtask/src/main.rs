@@ -46,10 +46,9 @@ Usage: cargo xtask <task>
   package [--no-build] [--address URL]
                   pack the release page, or the one in dist/, into target/download/: the site as an
                   archive, as one HTML file whose links lead to URL, and as an npm package
-  test            run the stages native, browser and tour: the native tests, the browser tests, and a
-                  short tour of the page
-  test all        run all other stages that guard a change: format, javascript, clippy, clippy-wasm,
-                  doc, page, workbench and end-to-end
+  test            run the stages for each commit: native, format, tour and browser
+  test all        run all other stages that guard a change: javascript, clippy, clippy-wasm, doc, page,
+                  workbench and end-to-end
   test slow       run the weekly stages usual-commands, packages, guide, other-browsers,
                   site-generators, full-counts, fresh-seeds, ignored, mutants and deny
   test release    run the stages that check the page in dist/ before it is published: smoke and

@@ -29,45 +29,47 @@ pub(crate) enum Build {
     Quick,
 }
 
-/// Builds the page into `dist/`, after installing what that needs.
+/// Builds the page into `dist/`, and installs what that needs.
 pub(crate) fn build(build: Build) -> Result<()> {
-    tools::ensure(Tool::FOR_PAGE)?;
     println!(
         "{}",
         match build {
-            Build::Release => "Building the release page. On two slow cores, the first build takes about 10 minutes.",
+            Build::Release => "Building the release page. On two slow cores, the first build takes about 15 minutes.",
             Build::Quick =>
                 "Building the page. On two slow cores, the first build takes about 5 minutes, and later ones up to one.",
         }
     );
-    compile(build)
+    // The page's crates form a chain, which leaves a core free for the tools.
+    let mut compiled = Ok(());
+    tools::ensure_during(Tool::FOR_PAGE, || compiled = compile(build))?;
+    compiled?;
+    build_dist(build)
 }
 
-fn compile(build: Build) -> Result<()> {
+fn build_dist(build: Build) -> Result<()> {
     let site = build_site(build)?;
     let dist = project::dist();
     let _ = fs::remove_dir_all(&dist);
     fs::rename(&site, &dist).with_context(|| dist.display().to_string())
 }
 
-/// Compiles the program of [`Build::Quick`].
-pub(crate) fn compile_quick() -> Result<()> {
-    // The package has no examples. Asking for them enables the features of its dev-dependencies, as `wasm-pack test`
-    // does, so that the two commands share all compiled libraries.
-    run(&mut cargo(&["build", "--locked", PAGE_PACKAGE, WASM_TARGET, "--bins", "--examples"]))
+/// Compiles the program to WebAssembly, unless it is up to date.
+fn compile(build: Build) -> Result<()> {
+    let option = match build {
+        Build::Release => "--profile=page",
+        // The package has no examples. Asking for them enables the features of its dev-dependencies, as `wasm-pack test`
+        // does, so that the two commands share all compiled libraries.
+        Build::Quick => "--examples",
+    };
+    run(&mut cargo(&["build", "--locked", PAGE_PACKAGE, WASM_TARGET, "--bins", option]))
 }
 
 /// Compiles the program, and writes it with its JavaScript bindings into `folder`. Returns the path of the program.
 pub(crate) fn build_program(build: Build, folder: &Path) -> Result<PathBuf> {
+    compile(build)?;
     let profile_folder = match build {
-        Build::Release => {
-            run(&mut cargo(&["build", "--locked", PAGE_PACKAGE, WASM_TARGET, "--bins", "--profile=page"]))?;
-            "page"
-        }
-        Build::Quick => {
-            compile_quick()?;
-            "debug"
-        }
+        Build::Release => "page",
+        Build::Quick => "debug",
     };
     let compiled = project::target().join(TARGET).join(profile_folder).join(format!("{PROGRAM}.wasm"));
     let _ = fs::remove_dir_all(folder);
@@ -98,7 +100,7 @@ pub(crate) fn rebuild_on_change(build: Build) {
         let changed_at = latest_source_change();
         if changed_at > built_at {
             built_at = changed_at;
-            match compile(build) {
+            match build_dist(build) {
                 Ok(()) => println!("Built again; reload the page."),
                 Err(error) => eprintln!("xtask: {error:#}"),
             }

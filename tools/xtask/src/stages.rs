@@ -22,11 +22,11 @@ const NATIVE_TEST_ARGS: &[&str] = &["test", "--workspace", "--locked", "--no-fai
 
 struct Stage {
     name: &'static str,
-    /// The approximate time without the preparations, in a fresh clone on two cores of a 2 GHz Xeon, while the rest of
-    /// the suite runs.
+    /// The approximate time without the preparation, in a fresh clone on two cores at 2 GHz, while the rest of the
+    /// suite runs.
     minutes: u32,
     needs: &'static [Tool],
-    preparations: &'static [Preparation],
+    preparation: Option<Preparation>,
     run: fn(&mut Totals) -> Result<()>,
 }
 
@@ -37,16 +37,16 @@ impl Stage {
         needs: &'static [Tool],
         run: fn(&mut Totals) -> Result<()>,
     ) -> Stage {
-        Stage { name, minutes, needs, preparations: &[], run }
+        Stage { name, minutes, needs, preparation: None, run }
     }
 
-    const fn after(self, preparations: &'static [Preparation]) -> Stage {
-        Stage { preparations, ..self }
+    const fn after(self, preparation: Preparation) -> Stage {
+        Stage { preparation: Some(preparation), ..self }
     }
 }
 
-/// A step that holds Cargo's lock on the build folder for long. These steps run one at a time before all stages, so
-/// that parallel stages do not wait for the lock.
+/// A step that holds Cargo's lock on the build folder for long. It runs before all stages, while the tools are
+/// installed, so it must not need any.
 struct Preparation {
     label: &'static str,
     minutes: u32,
@@ -63,19 +63,20 @@ struct Suite {
 
 const SHORT: Suite = Suite {
     parallel: [
-        &[Stage::new("native", 10, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(&[Preparation {
+        &[Stage::new("native", 10, &[], |totals| totals.run(&mut cargo(NATIVE_TEST_ARGS))).after(Preparation {
             label: "compile",
             minutes: 9,
             run: || run(cargo(NATIVE_TEST_ARGS).arg("--no-run")),
-        }])],
+        })],
         &[
+            // While this stage runs, Cargo starts the native tests and releases its lock, which compiling the page needs.
+            Stage::new("format", 1, &[Tool::RustComponents], |_| lints::format()),
             Stage::new(
                 "tour",
                 2,
                 &[Tool::WasmTarget, Tool::Node, Tool::WasmBindgen, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd],
                 |totals| totals.run(&mut browser::tour(&page::build_site(Build::Quick)?)),
-            )
-            .after(&[Preparation { label: "compile the page", minutes: 4, run: page::compile_quick }]),
+            ),
             Stage::new("browser", 2, &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Browser], in_browser),
         ],
     ],
@@ -85,7 +86,6 @@ const SHORT: Suite = Suite {
 const ALL: Suite = Suite {
     parallel: [
         &[
-            Stage::new("format", 1, &[Tool::RustComponents], |_| lints::format()),
             Stage::new("javascript", 1, &[Tool::Node, Tool::NpmPackages], |_| javascript()),
             Stage::new("clippy", 5, &[Tool::RustComponents], |_| lints::clippy(&["--workspace", "--all-targets"])),
             Stage::new("clippy-wasm", 3, &[Tool::RustComponents, Tool::WasmTarget], |_| {

@@ -24,14 +24,11 @@ pub(crate) fn test(names: &[String]) -> Result<()> {
     }
     let selected = [&foreground[..], &background, &afterwards].concat();
     let needed_tools: Vec<Tool> = selected.iter().flat_map(|stage| stage.needs).copied().collect();
-    let (without_tools, with_tools): (Vec<&Stage>, Vec<&Stage>) =
-        selected.iter().partition(|stage| stage.needs.is_empty());
 
     println!("The estimates are for a fresh clone on two cores of a 2 GHz processor.");
     let started = Instant::now();
     let runner = Runner::default();
-    tools::ensure_during(&needed_tools, || runner.prepare(&without_tools))?;
-    runner.prepare(&with_tools);
+    tools::ensure_during(&needed_tools, || runner.prepare(&selected))?;
     std::thread::scope(|scope| {
         scope.spawn(|| runner.run(&background));
         runner.run(&foreground);
@@ -54,7 +51,7 @@ fn validate_names(names: &[String]) -> Result<()> {
     Ok(())
 }
 
-/// The result of a stage, or of one of its preparations.
+/// The result of a stage, or of its preparation.
 struct Outcome {
     label: String,
     time: Duration,
@@ -73,7 +70,7 @@ impl Runner {
 
     fn prepare(&self, stages: &[&Stage]) {
         for stage in stages {
-            for step in stage.preparations {
+            if let Some(step) = &stage.preparation {
                 self.run_step(format!("{}: {}", stage.name, step.label), step.minutes, |_| (step.run)());
             }
         }
