@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import * as lib from "./lib.mjs";
-import { describeVisits, OPENING } from "./visits.mjs";
+import { describeVisits, OPENING } from "./shared-page.mjs";
 
 const { button, moment, says } = lib;
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { assertAccessible, button, details, moment, press, says, setUp } from "./lib.mjs";
-import { describeVisits, OPENING } from "./visits.mjs";
+import { describeVisits, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fastForward } from "./clock.mjs";
 import * as lib from "./lib.mjs";
-import { setUpPages, skipUntil } from "./shared-page.mjs";
+import { skipUntil } from "./playing.mjs";
+import { setUpPages } from "./shared-page.mjs";
 
 const { assertAccessible, assertQuiet, button, headline, moment, press, record, says } = lib;
 

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { button, choose, eventually, goTo, runCli, moment, open, openScenario, press, says, serve, setUp, until } from "./lib.mjs";
-import { describeVisits, go, OPENING, playUntilPasses } from "./visits.mjs";
+import { playUntilPasses } from "./playing.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

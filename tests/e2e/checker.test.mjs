@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import { fileURLToPath } from "node:url";
 import { eventually, runCli, open, setUp } from "./lib.mjs";
-import { describeVisits, OPENING } from "./visits.mjs";
+import { describeVisits, OPENING } from "./shared-page.mjs";
 
 const FRAME = `<!doctype html><html lang="en"><title>a course</title><link rel="icon" href="data:,">
 <iframe title="playground" sandbox="allow-scripts" width="800" height="580"

@@ -1,6 +1,4 @@
 // Chooses a protocol and a network, and plays their run.
-import assert from "node:assert/strict";
-import { button, drawn, eventually } from "./lib.mjs";
 
 /** Opens a chooser, clicks a card, and returns the card's title. A script clicks, which is much faster than a mouse. */
 export const pick = (page, chooser, card) =>
@@ -31,12 +29,3 @@ export const clock = (page) =>
     ms: Number(scrub.value),
     committed: Number(/(\d+) commands? committed/.exec(scrub.getAttribute("aria-valuetext"))?.[1] ?? NaN),
   }));
-
-/** Plays until `holds` for the clock, pauses, and returns the clock. */
-export async function playUntil(page, holds) {
-  await button(page, "Play").click();
-  await eventually(async () => assert(holds(await clock(page))));
-  await button(page, "Pause").click();
-  await drawn(page);
-  return clock(page);
-}

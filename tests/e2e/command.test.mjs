@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { assertAccessible, button, headline, node, refused, says, setUp } from "./lib.mjs";
-import { describeVisits, go, OPENING, skipUntilSays } from "./visits.mjs";
+import { skipUntilSays } from "./playing.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -5,7 +5,8 @@ import { pick } from "./choosers.mjs";
 import {
   addressed, assertAccessible, assertQuiet, button, drawn, eventually, headline, moment, open, press, says, setUp, shareMoment,
 } from "./lib.mjs";
-import { describeVisits, go, OPENING, playUntilSays } from "./visits.mjs";
+import { playUntilSays } from "./playing.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const notes = (body) => `<!doctype html><html lang="en"><title>Notes</title><link rel="icon" href="data:,"><body style="margin: 0">${body}`;
 const pages = {};

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { anchor, button, choose, leaders, refused, says, setUp } from "./lib.mjs";
-import { describeVisits, go, OPENING } from "./visits.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

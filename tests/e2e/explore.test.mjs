@@ -6,7 +6,8 @@ import {
   runCli, headline, inspect, leaders, lists, moment, node, nodes, open, openScenario, playUntil, press, reaches, record, says, setUp, speed,
   until,
 } from "./lib.mjs";
-import { describeVisits, go, OPENING, skipUntil, skipUntilSays } from "./visits.mjs";
+import { skipUntil, skipUntilSays } from "./playing.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { extractText } from "unpdf";
 import { sample } from "./effort.mjs";
 import { assertAccessible, button, eventually, runCli, headline, open, press, scenarioFile, setUp } from "./lib.mjs";
-import { describeVisits, OPENING } from "./visits.mjs";
+import { describeVisits, OPENING } from "./shared-page.mjs";
 
 const CHAPTER = [
   "raft-split-brain", "raft-figure-8", "paxos-own-value", "paxos-duel", "floodset-rounds",

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { assertAccessible, assertQuiet, button, eventually, loaded, open, says, setUp } from "./lib.mjs";
 import { elements, visit } from "./notes.mjs";
-import { describeVisits } from "./visits.mjs";
+import { describeVisits } from "./shared-page.mjs";
 import { code, editor, write } from "./workbench.mjs";
 
 const pages = {};

@@ -4,7 +4,7 @@ import { after, test } from "node:test";
 import {
   assertAccessible, assertQuiet, button, details, drawn, eventually, headline, moment, node, nodes, open, press, says, setUp,
 } from "./lib.mjs";
-import { describeVisits, go, OPENING } from "./visits.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 /** @import { Locator } from "playwright-core" */
 

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { assertQuiet, button, drawn, eventually, nodes, says } from "./lib.mjs";
-import { go, setUpPages, skipUntil } from "./shared-page.mjs";
+import { skipUntil } from "./playing.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 
 /** @import { Page } from "playwright-core" */
 

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import { assertAccessible, button, choose, eventually, headline, node, says, setUp } from "./lib.mjs";
-import { describeVisits, go, OPENING, skipUntil, skipUntilSays } from "./visits.mjs";
+import { skipUntil, skipUntilSays } from "./playing.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

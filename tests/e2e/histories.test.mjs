@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import { gzipSync } from "node:zlib";
 import { assertAccessible, button, cancelAtProgress, headline, refused, says, setUp } from "./lib.mjs";
-import { describeVisits, OPENING } from "./visits.mjs";
+import { describeVisits, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { assertAccessible, assertQuiet, button, choose, details, drawn, headline, node, open, press, setUp, until } from "./lib.mjs";
 import { textFaults } from "./text-faults.mjs";
-import { describeVisits } from "./visits.mjs";
+import { describeVisits } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -7,7 +7,8 @@ import {
   addressed, assertQuiet, button, choose, drawn, runCli, headline, leaders, moment, nodes, open, openFile, openTab, playUntil, press,
   reaches, refused, says, scenarioFile, setUp, until,
 } from "./lib.mjs";
-import { describeVisits, go, OPENING, skipUntil } from "./visits.mjs";
+import { skipUntil } from "./playing.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { actions, button, drawn, eventually, headline, press, says, setUp } from "./lib.mjs";
 import { recordCanvasTexts, textFaults } from "./text-faults.mjs";
-import { describeVisits, go, OPENING } from "./visits.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -8,7 +8,8 @@ import {
   actOn, addressed, anchor, assertAccessible, assertQuiet, button, choose, drawn, eventually, runCli, headline, inspect, node, nodes,
   openFile, reaches, refused, says, speed,
 } from "./lib.mjs";
-import { go, setUpPages, skipUntil } from "./shared-page.mjs";
+import { skipUntil } from "./playing.mjs";
+import { go, setUpPages } from "./shared-page.mjs";
 
 const set = { version: 1, id: "week", title: "Week", questions: [{ kind: "fifo-deliver", count: 3 }] };
 const { visit, openPage } = setUpPages({ pages: { "/some/sub-path/week.json": JSON.stringify(set) } });

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { after } from "node:test";
 import { addFault, assertAccessible, button, eventually, playUntil, says, setUp, skipElection } from "./lib.mjs";
-import { describeVisits, go, OPENING, playUntilPasses, playUntilSays } from "./visits.mjs";
+import { playUntilPasses, playUntilSays } from "./playing.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -26,10 +26,10 @@ export const FLAGS = [
 ];
 
 /**
- * A test's page is closed before optimising its code pays off, so V8 optimises only what runs for long. Benchmarks do not
- * run under `node --test`, and keep the browser's defaults.
+ * A test's page is closed before optimising its code pays off, so V8 optimises only what runs for long. Chromium would
+ * also ignore an address that changes too often. Benchmarks do not run under `node --test`, and keep the browser's defaults.
  */
-const TEST_FLAGS = process.env.NODE_TEST_CONTEXT ? ["--js-flags=--wasm-tiering-budget=500000000"] : [];
+const TEST_FLAGS = process.env.NODE_TEST_CONTEXT ? ["--js-flags=--wasm-tiering-budget=500000000", "--disable-ipc-flooding-protection"] : [];
 
 const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 /** The longest time that a test waits, ms. It is long enough for slow machines; only a failing test waits so long. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import { anchor, assertAccessible, button, drawn, headline, says, setUp } from "./lib.mjs";
-import { describeVisits, go } from "./visits.mjs";
+import { describeVisits, go } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -6,7 +6,8 @@ import { after } from "node:test";
 import { clock, pick } from "./choosers.mjs";
 import { upload } from "./homework.mjs";
 import { actOn, addFault, addressed, assertAccessible, button, choose, details, drawn, says, setUp } from "./lib.mjs";
-import { describeVisits, go, OPENING, playUntilClock, playUntilSays } from "./visits.mjs";
+import { playUntilClock, playUntilSays } from "./playing.mjs";
+import { describeVisits, go, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

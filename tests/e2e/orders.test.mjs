@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import { clock } from "./choosers.mjs";
 import { assertAccessible, setUp } from "./lib.mjs";
-import { describeVisits, playUntilPasses } from "./visits.mjs";
+import { playUntilPasses } from "./playing.mjs";
+import { describeVisits } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

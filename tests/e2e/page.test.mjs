@@ -5,7 +5,8 @@ import {
   actOn, assertQuiet, button, choose, counts, drawn, eventually, goesOn, runCli, headline, leaders, lists, moment, node, nodes, open,
   playUntil, press, reaches, says, setUp, speed, until,
 } from "./lib.mjs";
-import { describeVisits, OPENING, playUntilPasses, skipUntil } from "./visits.mjs";
+import { playUntilPasses, skipUntil } from "./playing.mjs";
+import { describeVisits, OPENING } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { anchor, assertAccessible, assertQuiet, button, eventually, headline, lists, open, press, record, says, setUp } from "./lib.mjs";
 import { textFaults } from "./text-faults.mjs";
-import { describeVisits } from "./visits.mjs";
+import { describeVisits } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

@@ -7,7 +7,7 @@ import { contributorPages } from "../../tools/bundler/manual/sections.mjs";
 import { drawn, setUp, until } from "./lib.mjs";
 import { assertBackKeepsScroll } from "./scroll.mjs";
 import { DIST } from "./server.mjs";
-import { describeVisits } from "./visits.mjs";
+import { describeVisits } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

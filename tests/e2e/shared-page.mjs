@@ -1,85 +1,84 @@
-// One loaded page for the tests of a file. Loading the program costs about twenty times as much as opening an address in it.
+// Lets tests share one loaded page. Loading the program costs about twenty times as much as opening an address in it.
 /* global driver */
-import { after, before } from "node:test";
-import { skip } from "./clock.mjs";
-import { drawn, eventually, open, setUp } from "./lib.mjs";
+import { after, before, describe, test } from "node:test";
+import { assertQuiet, drawn, open, press, setUp } from "./lib.mjs";
+import { setSpeed } from "./playing.mjs";
 import { installDriver } from "./profile/driver.mjs";
 
 const WIDE = { width: 1440, height: 900 };
 
-/** Opens an address without loading the program again, as the back button does, and waits until it is rendered. */
-export async function go(page, address) {
-  await page.evaluate(async (address) => {
-    scrollTo(0, 0);
-    await driver.go(address.startsWith("?") ? address : location.pathname + address);
-    await window.catchUp();
-  }, address);
-  await drawn(page, 1);
-}
+/**
+ * Stands for the link to the opening run, to which panels can be added: `${OPENING}#details=events`. The bare address would
+ * lead back to the run that was left, and `?protocol=raft` begins before the first election.
+ */
+export const OPENING = "?opening";
 
-/** Skips time, half a second at a time, until `check` does not throw. Unlike `fastForward`, it stops within that half second. */
-export const skipUntil = (page, check) => eventually(() => skip(page, 500).then(check));
+/** The link and the speed of the opening run, as the first page has shown them. */
+let opening;
 
-/** Runs in the page. Returns the link to its run, which the page writes into the address when it is left. */
-function linkToRun() {
+/** Runs in the page. Returns its speed, and the link to its run, which it writes into the address when it is left. */
+function readOpening() {
   const { href } = location;
   dispatchEvent(new Event("pagehide"));
-  const link = location.pathname + location.hash;
+  const link = location.hash;
   history.replaceState(null, "", href);
-  return link;
+  return { link, speed: document.querySelector("#speed").selectedOptions[0].label };
 }
 
-/** Runs in the page. Undoes what outlasts a new address: the run of *Play*, the Details switch, the storage and the focus. */
-async function reset(opening) {
-  await driver.go(opening);
+/** Opens an address without loading the program again, as the browser's buttons do, and waits until it is rendered. */
+export async function go(page, address) {
+  const isOpening = address.startsWith(OPENING);
+  const target = isOpening ? opening.link + address.slice(OPENING.length).replace("#", "&") : address;
+  // A dialog that both addresses name would stay open, and keep what was typed into it.
+  if ((await page.locator("dialog[open]").count()) > 0) await press(page, "Escape");
+  await page.evaluate(async (address) => {
+    document.activeElement.blur();
+    scrollTo(0, 0);
+    history.pushState(null, "", location.href);
+    await driver.go(address.startsWith("?") ? address : location.pathname + address);
+    await window.catchUp();
+  }, target);
+  // The speed outlasts a run.
+  if (isOpening && (await page.locator("#speed").count()) > 0) await setSpeed(page, opening.speed);
+  await drawn(page, 2);
+}
+
+/** Runs in the page. Undoes what outlasts a new address: the run of *Play*, the Details switch and the storage. */
+async function reset(link) {
+  await driver.go(location.pathname + link);
   // From another screen, the first call may only have resumed the run of *Play*, with its branches.
-  await driver.go(opening);
+  await driver.go(location.pathname + link);
   await driver.click("#show-details[aria-pressed=true]");
   localStorage.clear();
   sessionStorage.clear();
   dispatchEvent(new StorageEvent("storage"));
-  document.activeElement?.blur();
+}
+
+/** Returns the options of `open` for a page that `go` can steer. Motion is reduced unless the `options` ask for it. */
+function withDriver({ first, ...options }) {
+  const scripts = [installDriver, first].filter(Boolean).map((script) => `(${script})();`);
+  return { viewport: WIDE, reducedMotion: "reduce", ...options, first: scripts.join("") };
 }
 
 /**
- * Serves the page and opens a browser for the tests of one file. `first` runs in each page before its scripts, and the other
- * options are those of `setUp`. Motion is reduced unless a test asks for it.
- *
- * - `visit(t, { address, viewport, reducedMotion })` returns the shared page at that address, or on the opening run, with
- *   empty storage. After a test that has failed or has left the program, it loads a new one.
- * - `openPage(t, options)` opens a page for this test alone. That is needed for a second visitor, for touch, for frames, and
- *   for the parameters that the page reads only once: `view`, `lessons` and `student`.
+ * Returns `visit(t, { address, viewport, reducedMotion })`, which gives a test the shared page at that address, or on the
+ * opening run, with empty storage. After a test that has failed or has left the program, it loads a new page.
  */
-export function setUpPages({ first, ...options } = {}) {
-  const stage = {};
-  const scripts = [installDriver, first].filter(Boolean).map((script) => `(${script})();`).join("");
+function sharePage(stage, options) {
+  const settings = withDriver(options);
   let shared;
-  /** The link to the opening run. The bare address would return to the run that the last test has left. */
-  let opening;
-  // Chromium otherwise ignores an address that changes too often.
-  before(async () => Object.assign(stage, await setUp({ flags: ["--disable-ipc-flooding-protection"], ...options })));
-  after(() => stage.tearDown?.());
+  after(() => shared?.context().close());
 
-  async function openPage(t, options) {
-    const page = await open(stage, { reducedMotion: "reduce", first: scripts, ...options });
-    t.after(() => page.context().close());
-    return page;
-  }
-
-  async function visit(t, { address = "", viewport = WIDE, reducedMotion = "reduce" } = {}) {
+  return async (t, { address = "", viewport = settings.viewport, reducedMotion = settings.reducedMotion } = {}) => {
     if (shared) {
       shared.complaints.length = 0;
       await shared.mouse.move(0, 0);
       await shared.setViewportSize(viewport);
-      await shared.evaluate(reset, opening);
+      await shared.evaluate(reset, opening.link);
     } else {
-      shared = await open(stage, { viewport, reducedMotion: "reduce", first: scripts });
-      opening = await shared.evaluate(linkToRun);
+      shared = await open(stage, { ...settings, viewport });
+      opening ??= await shared.evaluate(readOpening);
     }
-    await shared.emulateMedia({ reducedMotion, media: null });
-    await (address ? go(shared, address) : drawn(shared));
-    // Unlike the bare address, a link opens paused.
-    if (!address && reducedMotion !== "reduce") await shared.evaluate(() => driver.click("#play"));
     const page = shared;
     t.after(async () => {
       const hasLeftProgram = () => page.evaluate(() => !document.querySelector("[data-event]"));
@@ -91,8 +90,51 @@ export function setUpPages({ first, ...options } = {}) {
       await Promise.all(tabs.map((tab) => tab.close()));
       await page.evaluate(() => driver.click("#play[aria-label=Pause]"));
     });
+    await page.emulateMedia({ reducedMotion, media: null });
+    await go(page, address || OPENING);
+    // Unlike the bare address, a link opens paused.
+    if (!address && reducedMotion !== "reduce") await page.evaluate(() => driver.click("#play"));
+    return page;
+  };
+}
+
+/**
+ * Serves the page and opens a browser for the tests of one file. `first` runs in each page before its scripts, and the other
+ * options are those of `setUp`.
+ *
+ * - `visit(t, start)` returns the shared page: see `sharePage`.
+ * - `openPage(t, options)` opens a page for this test alone. That is needed for a second visitor, for touch, for frames, and
+ *   for the parameters that the page reads only once: `view`, `lessons` and `student`.
+ */
+export function setUpPages({ first, ...options } = {}) {
+  const stage = {};
+  before(async () => Object.assign(stage, await setUp(options)));
+  const visit = sharePage(stage, { first });
+  after(() => stage.tearDown?.());
+
+  async function openPage(t, options) {
+    const page = await open(stage, withDriver({ first, ...options }));
+    t.after(() => page.context().close());
     return page;
   }
 
   return { stage, visit, openPage };
+}
+
+/**
+ * Defines a suite with a shared page of its own, which `open` opens with the `options`.
+ *
+ * `define` gets the function `visit(name, start, body)`, which defines a test. `start` is an address, or `{ address, viewport }`.
+ * `body` gets the page at that address, and the test's context. Afterwards, the browser must have reported no error.
+ */
+export function describeVisits(name, stage, options, define) {
+  describe(name, () => {
+    const visit = sharePage(stage, options);
+    define((name, start, body) =>
+      test(name, async (t) => {
+        const page = await visit(t, typeof start === "string" ? { address: start } : start);
+        await body(page, t);
+        assertQuiet(page);
+      }));
+  });
 }

@@ -7,7 +7,8 @@ import { IS_QUICK } from "./effort.mjs";
 import { anchor, assertQuiet, button, goesOn, headline, leaders, loaded, moment, open, setUp, speed } from "./lib.mjs";
 import { DOCUMENTS, leadsSomewhere, SECTIONS } from "./links.mjs";
 import { call, elements, frameOf } from "./notes.mjs";
-import { describeVisits, playUntilClock, skipUntil } from "./visits.mjs";
+import { playUntilClock, skipUntil } from "./playing.mjs";
+import { describeVisits } from "./shared-page.mjs";
 
 const stage = await setUp();
 after(() => stage.tearDown());

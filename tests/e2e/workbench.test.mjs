@@ -7,7 +7,8 @@ import { solution } from "../workbench/mistakes.mjs";
 import {
   anchor, assertAccessible, assertQuiet, button, choose, drawn, eventually, headline, moment, open, openFile, openTab, says, setUp,
 } from "./lib.mjs";
-import { describeVisits, go, skipUntil } from "./visits.mjs";
+import { skipUntil } from "./playing.mjs";
+import { describeVisits, go } from "./shared-page.mjs";
 import { code, editor, openWorkbench, program, shared, write } from "./workbench.mjs";
 
 const exercises = new URL("../../www/exercises/", import.meta.url);

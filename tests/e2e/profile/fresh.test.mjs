@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 import { anchor, assertQuiet, button, goesOn, headline, nodes, open, setUp, until } from "../lib.mjs";
 import { call, elements, frameOf } from "../notes.mjs";
 import { EMBEDDING_PAGES, event, isStopped, partsAfter, without } from "../parts.mjs";
-import { OPENING_CLICKS, PROTOCOLS } from "./visits.mjs";
+import { OPENING_CLICKS, PROTOCOLS } from "./shared-page.mjs";
 
 const STALE = "the page had to stop for missing code; run `cargo xtask profile`";
 
