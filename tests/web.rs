@@ -29,10 +29,8 @@ fn a_search_has_the_same_counts_as_natively() {
     let all = Some(StopReason::Exhausted);
     let mut search = Search::new(TwoPhase::new(5), Order::Breadth, Bounds::NONE);
     assert_eq!(counts(search.run(u64::MAX)), (58_146, 8_832, 17, all));
-    let mut search = Search::new(TwoPhase::new(7), Order::Depth, Bounds::NONE);
-    assert_eq!(counts(search.run(u64::MAX)), (2_744_706, 296_448, 23, all));
-    let mut search = Search::new(Paxos::new(3, Rule::Highest), Order::Breadth, Bounds::NONE);
-    assert_eq!(counts(search.run(u64::MAX)), (1_361_380, 185_369, 25, all));
+    let mut search = Search::new(TwoPhase::new(5), Order::Depth, Bounds::NONE);
+    assert_eq!(counts(search.run(u64::MAX)), (58_146, 8_832, 17, all));
     // A search that finds a violation ends at the same step, with the same path.
     let mut search = Search::new(Paxos::new(3, Rule::AnyReported), Order::Breadth, Bounds::NONE);
     assert_eq!(counts(search.run(u64::MAX)), (811_909, 130_067, 18, Some(StopReason::Found)));

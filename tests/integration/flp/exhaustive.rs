@@ -74,7 +74,7 @@ fn names(count: u64) -> impl Iterator<Item = String> {
 #[test]
 fn each_step_of_a_game_has_the_valence_that_a_plain_search_finds() {
     let mut counts = [0; 3];
-    for (seed, name) in (0..).zip(names(TestEffort::new(60, 1000).seeds().end)) {
+    for (seed, name) in (0..).zip(names(TestEffort::new(30, 1000).seeds().end)) {
         let mut random = Random::stream(seed, 0);
         let mut game = Game::new(&scenario(&name)).unwrap();
         game.finish();

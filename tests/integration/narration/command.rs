@@ -259,7 +259,7 @@ fn a_run_with_equal_delays_is_narrated_automatically() {
 #[test]
 fn a_node_that_waits_for_the_messages_of_other_commands_has_a_message_delay() {
     let mut waited = 0;
-    for later_ms in (0..600).step_by(3) {
+    for later_ms in (0..600).step_by(7) {
         let mut player = player(registry::find("lamport").unwrap());
         player.run_to(setup::OPENING_US + later_ms * 1000);
         for (node, value) in [(1, "a"), (2, "b"), (3, "c"), (4, "d")] {

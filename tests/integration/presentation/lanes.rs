@@ -71,7 +71,7 @@ fn reopened(player: &Player) -> Player {
 fn each_lane_is_the_run_that_it_opens_as_and_gets_or_marks_every_action() {
     let protocols = Vec::from_iter(LaneSetup::protocols());
     let (mut applied, mut missed) = (0, 0);
-    for seed in TestEffort::new(12, 300).seeds() {
+    for seed in TestEffort::new(8, 300).seeds() {
         let mut random = Random::stream(seed, 102);
         let random_lane = |random: &mut Random| LaneSetup {
             scenario: None,

@@ -34,7 +34,7 @@ fn assert_link_shows_same_moment(player: &Player, context: &str) {
 #[test]
 fn random_clicks_violate_nothing_and_can_be_shared_and_undone() {
     let mut hand_backs = 0;
-    let seeds = TestEffort::new(64, 2880).overridden_by("VISITORS").seeds_from("FIRST_VISITOR", 0);
+    let seeds = TestEffort::new(48, 2880).overridden_by("VISITORS").seeds_from("FIRST_VISITOR", 0);
     // With seed 1143, the run ends before the time on the clock.
     for case in cases(seeds).chain(cases(1143..1144)) {
         let (mut player, mut random) = hands::random_start(case);

@@ -3,8 +3,11 @@
 use consensus_protocols::persistent_map::{CHUNK_SIZE, PersistentMap};
 use proptest::prelude::*;
 use std::collections::BTreeMap;
+use test_support::effort::TestEffort;
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(TestEffort::new(32, 256).count as u32))]
+
     #[test]
     fn it_is_a_map_and_a_clone_keeps_what_it_had(
         steps in prop::collection::vec((0u16..400, any::<u8>(), 0usize..3, 0usize..5), 0..1500),

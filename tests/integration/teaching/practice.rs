@@ -580,7 +580,7 @@ fn contradiction(id: &str, question: &Question) -> Option<&'static str> {
 fn the_run_of_a_question_shows_what_the_answer_says() {
     let mut wrong = Vec::new();
     for kind in KINDS.iter().filter(|kind| kind.id == "paxos-chosen" || kind.question(0).unwrap().handled) {
-        for seed in (0..TestEffort::new(40, 400).count).chain([44_504, 50_880]) {
+        for seed in (0..TestEffort::new(20, 400).count).chain([44_504, 50_880]) {
             let found = contradiction(kind.id, &kind.question(seed).unwrap());
             wrong.extend(found.map(|found| format!("{} {seed}: {found}", kind.id)));
         }

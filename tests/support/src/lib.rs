@@ -43,3 +43,8 @@ pub mod user_files;
 pub mod visitor;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod witness;
+
+/// The command line's allocator. With the system's, the tests spend a quarter of their time on allocations.
+#[cfg(not(target_arch = "wasm32"))]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

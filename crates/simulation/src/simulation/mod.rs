@@ -17,6 +17,8 @@ mod clock;
 mod connections;
 mod disks;
 pub(crate) mod fault_roles;
+#[cfg(all(test, debug_assertions))]
+mod invariant_tests;
 mod network;
 mod nodes;
 mod progress;

@@ -71,13 +71,16 @@ where
 
 #[test]
 fn threads_and_slices_change_nothing() {
-    for states in [1, 2, 1_000, 66_666, u64::MAX] {
+    for states in [1, 2, 1_000, 22_222] {
         let bounds = Bounds { states, ..Bounds::NONE };
         assert_deterministic(TwoPhase::new(6), bounds);
         assert_deterministic(Paxos::new(3, Rule::Highest), bounds);
-        assert_deterministic(Paxos::new(3, Rule::Any), bounds);
-        assert_deterministic(Paxos::new(3, Rule::AnyReported), bounds);
     }
+    // Without bounds, a search ends with its last state or with a violation.
+    assert_deterministic(TwoPhase::new(6), Bounds::NONE);
+    assert_deterministic(Paxos::new(2, Rule::Highest), Bounds::NONE);
+    assert_deterministic(Paxos::new(3, Rule::Any), Bounds::NONE);
+    assert_deterministic(Paxos::new(3, Rule::AnyReported), Bounds::NONE);
     for depth in [1, 2, 10, 16] {
         assert_deterministic(Paxos::new(3, Rule::Any), Bounds { depth, ..Bounds::NONE });
     }

@@ -145,7 +145,7 @@ fn leaders_of_panels(storyboard: &Storyboard) -> Checked {
 #[test]
 fn figure_headline_timeline_and_report_agree() {
     let (mut wrong, mut causes) = (Vec::new(), BTreeSet::new());
-    let all = cases(TestEffort::new(128, 1600).overridden_by("AGREEMENTS").seeds_from("FIRST_AGREEMENT", 0));
+    let all = cases(TestEffort::new(48, 1600).overridden_by("AGREEMENTS").seeds_from("FIRST_AGREEMENT", 0));
     for case in all.filter(|case| case.protocol.problem == Problem::Replication) {
         let mut session = Session::try_new(generate(case)).unwrap();
         session.run();

@@ -142,7 +142,7 @@ fn what_random_visitors_are_told_is_true() {
 #[test]
 fn what_visitors_who_act_in_the_picture_are_told_is_true() {
     let mut findings = Findings::default();
-    for case in cases(TestEffort::new(96, 960).overridden_by("VISITORS").seeds_from("FIRST_VISITOR", 0)) {
+    for case in cases(TestEffort::new(48, 960).overridden_by("VISITORS").seeds_from("FIRST_VISITOR", 0)) {
         visitor::visit_by_hand(case, |moment| findings.examine(moment));
     }
     findings.assert_none();

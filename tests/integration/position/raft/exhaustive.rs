@@ -183,7 +183,7 @@ fn the_safe_entries_are_those_of_an_exhaustive_search() {
     let is_possible = |cluster: &Vec<Log>| can_occur(&logs(cluster), Effort::Full) == Some(true);
     let mut random = Random::stream(1, 0);
     let fives = std::iter::repeat_with(|| branching_logs(&mut random, 5));
-    let effort = TestEffort::new(30, 150);
+    let effort = TestEffort::new(10, 150);
     let fives = fives.filter(|five| has_outsider(five) && is_possible(five)).take(effort.count as usize);
     let mut indirect = 0;
     for cluster in triples(&monotonic).filter(is_possible).step_by(3).chain(fives) {

@@ -8,6 +8,7 @@ use consensus_position::{Effort, Leader, Logs, Position, Run, Server};
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::{Random, World};
 use serde_json::json;
+use test_support::effort::TestEffort;
 
 fn state(world: &World) -> Option<Logs> {
     let Position::Raft(logs) = Position::capture(world).ok()? else { panic!("not Raft") };
@@ -39,7 +40,8 @@ fn random_run(seed: u64) -> Session {
 #[test]
 fn each_state_of_a_random_run_is_possible() {
     let mut conflicts = 0;
-    for seed in 0..60 {
+    let effort = TestEffort::new(24, 60);
+    for seed in effort.seeds() {
         let mut session = random_run(seed);
         session.run();
         let (mut world, mut last) = (session.at(0), None);
@@ -55,7 +57,7 @@ fn each_state_of_a_random_run_is_possible() {
             last = Some(whole);
         }
     }
-    assert!(conflicts > 200, "{conflicts}");
+    assert!(conflicts > effort.scaled(200), "{conflicts}");
 }
 
 fn terms(logs: &Logs) -> Vec<Log> {

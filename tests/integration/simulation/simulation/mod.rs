@@ -13,7 +13,6 @@ mod durations;
 mod holders;
 mod hostile;
 mod inconclusive;
-mod invariants;
 mod ledger;
 mod links;
 mod liveness;

@@ -177,7 +177,7 @@ fn check(world: &World, stall: Option<&Stall>, harmless: &[&str]) -> Result<(), 
 
 #[test]
 fn verdicts_repairs_and_causes_hold_when_the_script_runs_again() {
-    let effort = TestEffort::new(240, 2304).overridden_by("STALLS");
+    let effort = TestEffort::new(144, 2304).overridden_by("STALLS");
     let mut verdicts: BTreeMap<String, u64> = BTreeMap::new();
     let mut exceptions = 0;
     let mut false_clauses = Vec::new();

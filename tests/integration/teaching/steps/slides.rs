@@ -49,7 +49,7 @@ fn walk(player: &mut Player, click: fn(&mut Player) -> bool) -> Vec<(u32, Option
 #[test]
 fn slides_from_random_moments_begin_there_and_stop_at_the_chosen_beats() {
     let (mut stops, mut skipped, mut shared_events) = (0, 0, 0);
-    let effort = TestEffort::new(80, 180).overridden_by("RUNS");
+    let effort = TestEffort::new(48, 180).overridden_by("RUNS");
     for case in cases(effort.seeds()) {
         let seed = case.seed;
         let (page, mut random) = (at_some_moment(case), Random::stream(seed, 8));

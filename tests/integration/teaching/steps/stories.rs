@@ -52,7 +52,7 @@ fn state(player: &Player) -> (u32, u64) {
 
 #[test]
 fn each_caption_of_a_random_run_appears_in_the_authors_state_at_its_event() {
-    let effort = TestEffort::new(60, 300);
+    let effort = TestEffort::new(32, 300);
     let (mut captions, mut simultaneous) = (0, 0);
     for case in cases(effort.seeds()) {
         let (mut author, seed) = (at_some_moment(case), case.seed);

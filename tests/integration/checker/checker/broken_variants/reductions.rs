@@ -123,7 +123,8 @@ fn histories(case: &Case, reduction: &str, with: bool) -> BTreeSet<String> {
     let model = ClusterModel::of_scenario(&scenario, &question).expect("a space");
     let states = reachable_states(&model, |state| state.print);
     let cache = model.cache();
-    states.iter().map(|state| format!("{:?}", cache.history(state.history))).collect()
+    let distinct: BTreeSet<_> = states.iter().map(|state| state.history).collect();
+    distinct.into_iter().map(|history| format!("{:?}", cache.history(history))).collect()
 }
 
 /// Returns every reachable state, as far as `print` distinguishes them.

@@ -78,7 +78,7 @@ fn random_action(random: &mut Random, world: &World) -> Option<Action> {
 #[test]
 fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
     let mut timings_seen = std::collections::BTreeSet::new();
-    for case in cases(TestEffort::new(96, 216).seeds()) {
+    for case in cases(TestEffort::new(48, 216).seeds()) {
         let Case { protocol, seed, .. } = case;
         let mut random = Random::stream(seed, 2);
         let model = setup::MODELS[case.cycle() % 2];

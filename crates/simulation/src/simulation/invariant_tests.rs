@@ -1,7 +1,7 @@
 //! Tests that debug builds check a protocol's invariants after each handler, except where they are allowed to fail: in
 //! a broken variant, after a disk loss, or with more Byzantine nodes than the protocol tolerates.
-#![cfg(debug_assertions)]
 
+use super::Random;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::erased::cluster::{Cluster, Input};
 use consensus_protocols::erased::handlers::{self, ErasedProtocol, HandlerOptions};
@@ -9,7 +9,6 @@ use consensus_protocols::protocol::*;
 use consensus_protocols::protocols::flooding::{Disk, Round};
 use consensus_protocols::protocols::floodset::message::Flood;
 use consensus_protocols::protocols::raft::Raft;
-use consensus_simulation::simulation::Random;
 use std::cell::RefCell;
 
 thread_local! {
