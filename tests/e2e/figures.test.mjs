@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { extractText } from "unpdf";
+import { PART } from "../../www/scripts/loader/names.mjs";
 import { sample } from "./effort.mjs";
 import { assertAccessible, button, eventually, runCli, headline, open, press, scenarioFile, setUp } from "./lib.mjs";
 import { describeVisits, OPENING } from "./shared-page.mjs";
@@ -130,6 +131,8 @@ test("a chapter prints the run of each frame without being scrolled", async () =
   const page = await open(stage, { url: `${stage.host.origin}/chapter.html`, colorScheme: "dark" });
   for (const frame of page.frames().slice(1)) {
     await eventually(async () => assert.doesNotMatch(await frame.evaluate(() => document.querySelector("h1").textContent), /Try to break it/));
+    // Until the code of the figures has arrived, a frame prints its screen.
+    await eventually(async () => assert(await frame.evaluate((part) => window.playgroundParts.has(part), PART.rest)));
   }
   const parts = (await printed(page, "chapter")).split(new RegExp(CHAPTER.join("|"))).slice(1);
   assert.equal(parts.length, CHAPTER.length);
