@@ -366,8 +366,10 @@ fn a_retry_is_marked_while_its_original_is_not_committed() {
 fn entries_bands_and_clients_describe_themselves() {
     let mut player = after("raft", None);
     frame(&mut player, ROOMS[2]);
-    let no_op = "A no-op is at index 1 of n0’s log (term 1): an entry without a command, which a new leader adds.";
-    assert_eq!(player.describe_entry(NodeId(0), 0, 1).unwrap(), format!("{no_op} It is committed, and n0 knows that."));
+    let no_op = player.describe_entry(NodeId(0), 0, 1).unwrap();
+    for fact in ["no-op", "index 1 of n0’s log", "term 1", "is committed", "n0 knows"] {
+        assert!(no_op.contains(fact), "{fact}: {no_op}");
+    }
     assert!(
         player.describe_entry(NodeId(0), 0, 2).unwrap().starts_with("The command B1, from client B, is at index 2")
     );

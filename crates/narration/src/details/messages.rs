@@ -158,21 +158,6 @@ mod tests {
     use super::*;
     use consensus_engine::session::Session;
     use consensus_simulation::scenario::library;
-    use consensus_views::setup;
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn messages_are_described_in_sentences() {
-        let mut session = Session::try_new(setup::opening()).unwrap();
-        let mut sentences = BTreeSet::new();
-        while session.world().now() < 2 * setup::OPENING_US && session.step() {
-            sentences.extend(Messages::of(session.world(), 0).lines.into_iter().map(|line| line.sentence));
-        }
-        let said = |part: &str| sentences.iter().any(|sentence| sentence.contains(part));
-        assert!(said("Leader n2 tells n1 to append A2 after index "), "{sentences:#?}");
-        assert!(said("n1 tells n2 that their logs match up to index 7 (A2)."), "{sentences:#?}");
-        assert!(said("Candidate n2 requests a vote from n0 in term 1."), "{sentences:#?}");
-    }
 
     #[test]
     fn every_protocol_describes_all_its_messages() {

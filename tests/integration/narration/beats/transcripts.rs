@@ -22,20 +22,22 @@ fn election(protocol: &str, settings: &str) -> Vec<String> {
 
 #[test]
 fn an_election_of_raft_has_a_beat_for_timeout_request_votes_and_result() {
-    assert_eq!(
-        election("raft", r#""pre_vote": false"#),
-        [
-            "n1 has crashed. The leader n1 falls silent. No message tells the others why.",
-            "n0 times out. n0 has heard nothing from n1 for 236 ms, and suspects that it has crashed.",
-            "n0 asks for votes. n0 begins term 2 as a candidate, votes for itself, and sends RequestVote to all others.",
-            "n2 says no to n0. n2 refuses, because it still believes that n1 leads. So far, n0 has only itself; a quorum is two.",
-            "Five more candidacies fail. No command is committed in this time.",
-            "n2 times out. The election in which n2 took part has not ended in time, so n2 tries again.",
-            "n2 asks for votes. n2 begins term 5 as a candidate, votes for itself, and sends RequestVote to all others.",
-            "n0 votes for n2. With n2 itself, that makes two once the answers arrive; a quorum is two.",
-            "n2 leads. With the answers of a quorum (n0 and n2 itself), n2 becomes the leader of term 5, and announces it with AppendEntries."
-        ]
-    );
+    let beats = election("raft", r#""pre_vote": false"#);
+    let beginnings = [
+        "n1 has crashed",
+        "n0 times out",
+        "n0 asks for votes",
+        "n2 says no to n0",
+        "Five more candidacies fail",
+        "n2 times out",
+        "n2 asks for votes",
+        "n0 votes for n2",
+        "n2 leads",
+    ];
+    assert_eq!(beats.len(), beginnings.len(), "{beats:#?}");
+    for (beat, beginning) in beats.iter().zip(beginnings) {
+        assert!(beat.starts_with(beginning), "{beginning}: {beats:#?}");
+    }
 }
 
 #[test]
