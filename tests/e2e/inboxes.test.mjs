@@ -40,8 +40,10 @@ async function deliverAll(page) {
   const [, from, to] = (await left.first().getAttribute("title")).match(/from n(\d) to n(\d)/);
   await deliver(page, { from, to });
   while ((await left.count()) > 0) {
-    await left.first().dispatchEvent("click");
-    await drawn(page, 1);
+    const before = await page.locator(".page").getAttribute("data-event");
+    // The next card moves under the finger, so the browser counts a quick tap on it as a double click.
+    await left.first().dispatchEvent("click", { detail: 2 });
+    await until(page, (before) => document.querySelector(".page").dataset.event !== before, before);
   }
 }
 

@@ -55,7 +55,7 @@ async function reset(link) {
 }
 
 /** Returns the options of `open` for a page that `go` can steer. Motion is reduced unless the `options` ask for it. */
-function withDriver({ first, ...options }) {
+export function withDriver({ first, ...options }) {
   const scripts = [installDriver, first].filter(Boolean).map((script) => `(${script})();`);
   return { viewport: WIDE, reducedMotion: "reduce", ...options, first: scripts.join("") };
 }

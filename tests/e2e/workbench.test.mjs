@@ -8,7 +8,7 @@ import {
   anchor, assertAccessible, assertQuiet, button, choose, drawn, eventually, headline, moment, open, openFile, openTab, says, setUp,
 } from "./lib.mjs";
 import { skipUntil } from "./playing.mjs";
-import { describeVisits, go } from "./shared-page.mjs";
+import { describeVisits, go, withDriver } from "./shared-page.mjs";
 import { code, editor, openWorkbench, program, shared, write } from "./workbench.mjs";
 
 const exercises = new URL("../../www/exercises/", import.meta.url);
@@ -214,7 +214,7 @@ test("a draft survives a reload, a second tab, a template and someone's link, wh
       const made = await real.createInterpreter(wasm);
       return { load: (code) => ((globalThis.loaded ??= []).push(code), made.load(code)), call: (it) => made.call(it) };
     }`;
-  const page = await open(stage, { url: "about:blank", reducedMotion: "reduce" });
+  const page = await open(stage, withDriver({ url: "about:blank" }));
   await page.route(/interpreter\.js\?build/, (route) =>
     route.fulfill({ contentType: "text/javascript", headers: { "Access-Control-Allow-Origin": "*" }, body: interpreter }));
   const hasRun = (frame) => frame.evaluate((code) => (globalThis.loaded ?? []).includes(code), theirs);
