@@ -1,6 +1,6 @@
 // The scenarios, the runs that are told by hand and the slides of the playground are legible on a projector, in a frame and on a phone. The native test of the layout checks
 // the boxes of thousands of moments; this one checks that the browser keeps its texts within them, so the views share the
-// scenarios among them. By default, each view shows a sample of its share: see `effort.mjs`.
+// scenarios among them.
 //
 // ALL=1 shows every scenario in every view, VIEWS="projector,wide projector" chooses other views, MOMENTS=6 adds moments between
 // the opening and the end, ONLY=paxos chooses scenarios by a pattern and shows them in every view, and SHOTS=folder keeps a
@@ -82,7 +82,7 @@ describe("no text of a scenario is cut off or overprinted", () => {
       const page = await (address ? openPage : visit)(t, options);
       if (DARK) await page.emulateMedia({ colorScheme: "dark" });
       assert(ONLY || scenarios.length > 100);
-      const shown = ALL || ONLY ? scenarios : sample(scenarios.filter((_, index) => index % views.length === place));
+      const shown = ALL || ONLY ? scenarios : scenarios.filter((_, index) => index % views.length === place);
       const faults = [];
       for (const moment of await page.evaluate(findMoments, { scenarios: shown, between: Number(MOMENTS) })) {
         await page.evaluate(show, moment);
