@@ -75,7 +75,7 @@ test("a package without a licence file gets the standard texts, or stops the bui
 
 test("an archive of the command line has a notice for each crate that the release links", () => {
   const workflow = readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8");
-  const [, built] = workflow.match(/cargo (?:build|install) .*--features (\S+)/);
+  const [, built] = workflow.match(/cargo build .*--features (\S+)/);
   const [, script, features] = workflow.match(/node (\S+cli\.mjs) "\$NAME" (.*)/);
   const archive = join(folder, "consensus");
   run(process.execPath, script, archive, ...features.split(" "));

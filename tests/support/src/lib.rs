@@ -44,7 +44,7 @@ pub mod visitor;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod witness;
 
-/// The command line's allocator. With the system's, the tests spend a quarter of their time on allocations.
+/// The command line's allocator. The tests allocate often, and the system's is slower.
 #[cfg(not(target_arch = "wasm32"))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
